@@ -244,12 +244,11 @@ class ColdApplyTest {
       long index = applier.position().index() + 1;
       StorageBatch batch = tablet.newBatch();
       Runnable stop =
-          disk.listen(
-              (reads, nanos) -> {
-                disk.assumeSlow();
-                (DiskReads.isPoolThread() ? readsAhead : readsOfApply).addAndGet(reads);
-                onRead.run();
-              });
+          disk.listen((reads, nanos) -> {
+            disk.assumeSlow();
+            (DiskReads.isPoolThread() ? readsAhead : readsOfApply).addAndGet(reads);
+            onRead.run();
+          });
       AppliedEntry applied = applier.apply(batch, index, 1, log.get(0));
       stop.run();
       tablet.commit(batch);

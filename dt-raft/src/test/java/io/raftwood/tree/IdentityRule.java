@@ -22,15 +22,14 @@ record IdentityRule(
     boolean oneCommand) {
   void check(TreeCommand command) {
     before.forEach(this::bury);
-    after.forEach(
-        (id, tree) -> {
-          for (long node : tree.nodes()) {
-            demand(notDead(tree, node), "a dead id came back");
-          }
-          if (oneCommand && before.containsKey(id)) {
-            checkTree(command, before.get(id), tree);
-          }
-        });
+    after.forEach((id, tree) -> {
+      for (long node : tree.nodes()) {
+        demand(notDead(tree, node), "a dead id came back");
+      }
+      if (oneCommand && before.containsKey(id)) {
+        checkTree(command, before.get(id), tree);
+      }
+    });
   }
 
   private boolean notDead(Structure tree, long node) {

@@ -117,14 +117,13 @@ class SplitModelTest {
         new KernelCommand.Raise(group.store().applier().position().revision(), 0).toCommand();
     Object result = write.run().apply(group.store());
     Map<SlotRange, Object> expected = new HashMap<>();
-    models.forEach(
-        (slots, model) -> {
-          model.store().pass(3);
-          if (isFor.test(slots)) {
-            model.store().apply(catchUp);
-            expected.put(slots, write.run().apply(model.store()));
-          }
-        });
+    models.forEach((slots, model) -> {
+      model.store().pass(3);
+      if (isFor.test(slots)) {
+        model.store().apply(catchUp);
+        expected.put(slots, write.run().apply(model.store()));
+      }
+    });
     assertThat(result).isEqualTo(expected.get(group.ownership().slots()));
     assertThat(group.store().lastReport()).isEqualTo(model().store().lastReport());
   }
@@ -142,12 +141,11 @@ class SplitModelTest {
     assertSame(store -> store.call("dbsize"));
     assertSame(store -> store.ask(new Query(Family.REDIS.id(), DatabaseCodec.SIZES)));
     assertSame(store -> SplitWrites.send(store, InternalCommand.OWNERS, Bytes.EMPTY, 0));
-    assertSame(
-        store ->
-            store.ask(
-                new Query(
-                    Family.TREE.id(),
-                    TreeQueryCodec.encode(new TreeQuery.ListTrees(Bytes.EMPTY, 100)))));
+    assertSame(store ->
+        store.ask(
+            new Query(
+                Family.TREE.id(),
+                TreeQueryCodec.encode(new TreeQuery.ListTrees(Bytes.EMPTY, 100)))));
     assertSame(store -> backup(store, new RecordArchive()));
     assertSame(store -> backup(store, new TreeArchive()));
   }
@@ -155,13 +153,11 @@ class SplitModelTest {
   private void compareTable(RecordKind kind, Bytes table) {
     boolean reverse = random.nextBoolean();
     Optional<Folders> folders = Optional.of(new Folders(0, Bytes.utf8("}")));
-    assertSame(
-        store ->
-            store.query(
-                new KvQuery.Range(kind, table, NameRange.ALL, reverse, 5, true, Optional.empty())));
-    assertSame(
-        store ->
-            store.query(new KvQuery.Range(kind, table, NameRange.ALL, false, 50, false, folders)));
+    assertSame(store ->
+        store.query(
+            new KvQuery.Range(kind, table, NameRange.ALL, reverse, 5, true, Optional.empty())));
+    assertSame(store ->
+        store.query(new KvQuery.Range(kind, table, NameRange.ALL, false, 50, false, folders)));
     assertSame(store -> store.query(new KvQuery.CountRange(kind, table, NameRange.ALL)));
     assertSame(
         store -> store.query(new KvQuery.Scan(table, Bytes.EMPTY, Optional.empty(), 9, true)));

@@ -138,9 +138,8 @@ class SplitNamesTest {
       store.callIn(
           random.nextInt(KvLimits.DATABASES),
           Stream.of(call.replace("D", Integer.toString(i % KvLimits.DATABASES)).split(" "))
-              .map(
-                  word ->
-                      word.equals("K") ? names.get(random.nextInt(names.size())) : Bytes.utf8(word))
+              .map(word ->
+                  word.equals("K") ? names.get(random.nextInt(names.size())) : Bytes.utf8(word))
               .toList());
     }
   }

@@ -72,12 +72,10 @@ class TreeChangesTest {
       if (ask(all) instanceof TreeResult.Page page) {
         assertThat(page.more()).isFalse();
         page.entries()
-            .forEach(
-                entry -> {
-                  TreeResult.Found found =
-                      (TreeResult.Found) ask(new TreeQuery.Get(tree, entry.key()));
-                  held.put(tree.name() + " " + entry.key() + " " + entry.value(), found.version());
-                });
+            .forEach(entry -> {
+              TreeResult.Found found = (TreeResult.Found) ask(new TreeQuery.Get(tree, entry.key()));
+              held.put(tree.name() + " " + entry.key() + " " + entry.value(), found.version());
+            });
       }
     }
     return held;

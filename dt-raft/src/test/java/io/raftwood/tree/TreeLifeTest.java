@@ -144,9 +144,8 @@ class TreeLifeTest {
         (TreeResult.DownNodes)
             replica.ask(new TreeQuery.GetDownNodes(replica.root(FruitTree.TREE)));
     down.nodes()
-        .forEach(
-            node ->
-                replica.apply(new TreeCommand.CasMetaProp(node, OWNER, Optional.empty(), OWNER)));
+        .forEach(node ->
+            replica.apply(new TreeCommand.CasMetaProp(node, OWNER, Optional.empty(), OWNER)));
     Stream.of("a", "b", "c", "d").forEach(key -> tree.delete(key, Optional.empty()));
     RowChecker.check(replica.view());
     assertThat(purge(100)).isEqualTo(new TreeResult.Purged(2, false));

@@ -203,14 +203,13 @@ final class TreeModel
     List<TreeEntry> within = new ArrayList<>();
     NavigableMap<Bytes, Held> walk = query.reverse() ? tree.entries.descendingMap() : tree.entries;
     int sign = query.reverse() ? -1 : 1;
-    walk.forEach(
-        (key, held) -> {
-          boolean started = query.from().isEmpty() || sign * key.compareTo(query.from()) > 0;
-          boolean ended = !query.to().isEmpty() && sign * key.compareTo(query.to()) > 0;
-          if (started && !ended) {
-            within.add(new TreeEntry(key, held.value));
-          }
-        });
+    walk.forEach((key, held) -> {
+      boolean started = query.from().isEmpty() || sign * key.compareTo(query.from()) > 0;
+      boolean ended = !query.to().isEmpty() && sign * key.compareTo(query.to()) > 0;
+      if (started && !ended) {
+        within.add(new TreeEntry(key, held.value));
+      }
+    });
     boolean more = within.size() > query.limit();
     return Optional.of(new TreeResult.Page(more ? within.subList(0, query.limit()) : within, more));
   }

@@ -82,11 +82,10 @@ class TreeMomentsTest {
         apply(moving, new TreeCommand.Create(TREE, new Fanout(4, 4)));
         insert(moving, keys.subList(0, 8));
         try (StorageSnapshot before = moving.state().hold()) {
-          moving.afterEachLook(
-              () -> {
-                moving.afterEachLook(() -> {});
-                insert(moving, keys.subList(8, keys.size()));
-              });
+          moving.afterEachLook(() -> {
+            moving.afterEachLook(() -> {});
+            insert(moving, keys.subList(8, keys.size()));
+          });
           Bytes get = TreeQueryCodec.encode(new TreeQuery.Get(TREE, key));
           assertLeaf(moving.ask(new Query(Family.TREE.id(), get)), moving.state().tablet(), key);
           assertLeaf(fresh.query(new QueryContext(before, 0), get), before, key);

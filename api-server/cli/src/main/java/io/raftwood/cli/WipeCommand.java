@@ -119,23 +119,22 @@ final class WipeCommand implements Callable<Integer> {
               + self
               + "' is the only one: all records would be lost; --force wipes it anyway");
     }
-    others.forEach(
-        (name, http) -> {
-          String state = state(client, reachable(config, http));
-          if (!state.isEmpty()) {
-            throw new CommandFailedException(
-                ExitCode.UNAVAILABLE,
-                "node '"
-                    + name
-                    + "' ("
-                    + http
-                    + ") "
-                    + state
-                    + ": this disk may hold the only copy of what it lacks; bring it back first,"
-                    + " or use --force"
-                    + (present.isPresent() ? "" : UNLISTED));
-          }
-        });
+    others.forEach((name, http) -> {
+      String state = state(client, reachable(config, http));
+      if (!state.isEmpty()) {
+        throw new CommandFailedException(
+            ExitCode.UNAVAILABLE,
+            "node '"
+                + name
+                + "' ("
+                + http
+                + ") "
+                + state
+                + ": this disk may hold the only copy of what it lacks; bring it back first,"
+                + " or use --force"
+                + (present.isPresent() ? "" : UNLISTED));
+      }
+    });
   }
 
   /** A node's endpoint: its HTTPS port if plain HTTP is restricted to loopback. */

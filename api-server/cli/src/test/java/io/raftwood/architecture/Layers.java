@@ -57,10 +57,8 @@ final class Layers extends ArchCondition<JavaClass> {
     for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
       partOf(dependency.getTargetClass().getBaseComponentType())
           .filter(target -> !target.equals(own.get()) && target.depth() <= own.get().depth())
-          .ifPresent(
-              target ->
-                  events.add(
-                      SimpleConditionEvent.violated(dependency, dependency.getDescription())));
+          .ifPresent(target ->
+              events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription())));
     }
   }
 

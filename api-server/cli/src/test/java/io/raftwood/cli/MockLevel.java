@@ -24,11 +24,11 @@ public final class MockLevel {
         newest == FeatureLevel.FIRST
             ? "# TYPE raftwood_term gauge\nraftwood_term 1.0\n"
             : """
-        # TYPE raftwood_feature_level gauge
-        raftwood_feature_level %d.0
-        # TYPE raftwood_feature_level_newest gauge
-        raftwood_feature_level_newest %d.0
-        """
+            # TYPE raftwood_feature_level gauge
+            raftwood_feature_level %d.0
+            # TYPE raftwood_feature_level_newest gauge
+            raftwood_feature_level_newest %d.0
+            """
                 .formatted(level, newest);
     byte[] body = metrics.getBytes(StandardCharsets.US_ASCII);
     try (exchange) {

@@ -185,11 +185,10 @@ class RaftwoodMainTest {
             "TREE KEY [VALUE]",
             "tree drop",
             "TREE")
-        .forEach(
-            (command, arguments) -> {
-              CliRun run = CliRun.of((command + " --help").split(" "));
-              assertThat(run.exitCode()).as(command).isZero();
-              assertThat(run.out().replaceAll("\\s+", " ")).contains("]... " + arguments + " ");
-            });
+        .forEach((command, arguments) -> {
+          CliRun run = CliRun.of((command + " --help").split(" "));
+          assertThat(run.exitCode()).as(command).isZero();
+          assertThat(run.out().replaceAll("\\s+", " ")).contains("]... " + arguments + " ");
+        });
   }
 }

@@ -96,16 +96,15 @@ public final class RaftRelays implements AutoCloseable {
   private void listen(int from, int to) throws IOException {
     ServerSocket listener = new ServerSocket(port(to), 0, InetAddress.getByName(address(from, to)));
     listeners.add(listener);
-    threads.execute(
-        () -> {
-          while (!listener.isClosed()) {
-            try {
-              relay(listener.accept(), from, to);
-            } catch (IOException e) {
-              // The node is down, or the test is over.
-            }
-          }
-        });
+    threads.execute(() -> {
+      while (!listener.isClosed()) {
+        try {
+          relay(listener.accept(), from, to);
+        } catch (IOException e) {
+          // The node is down, or the test is over.
+        }
+      }
+    });
   }
 
   private void relay(Socket caller, int from, int to) throws IOException {

@@ -40,11 +40,10 @@ public final class RunningClients implements AutoCloseable {
   /** Starts one more. */
   public void add(int number, Client client) {
     running.add(
-        threads.submit(
-            () -> {
-              client.run(number);
-              return true;
-            }));
+        threads.submit(() -> {
+          client.run(number);
+          return true;
+        }));
   }
 
   /** Whether the clients should end. */

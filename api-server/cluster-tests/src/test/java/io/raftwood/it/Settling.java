@@ -50,16 +50,15 @@ record Settling(Cluster cluster) {
   private List<String> behind(long epoch) throws IOException {
     Map<Integer, ClusterStatus> statuses = statuses();
     List<String> behind = new ArrayList<>();
-    statuses.forEach(
-        (node, status) -> {
-          String name = cluster.node(node).name();
-          // A node that was removed is not told of later maps.
-          boolean removed =
-              statuses.values().stream().anyMatch(s -> s.epoch() >= epoch && !s.hasMember(name));
-          if (status.epoch() < epoch && !removed) {
-            behind.add(name + " has epoch " + status.epoch());
-          }
-        });
+    statuses.forEach((node, status) -> {
+      String name = cluster.node(node).name();
+      // A node that was removed is not told of later maps.
+      boolean removed =
+          statuses.values().stream().anyMatch(s -> s.epoch() >= epoch && !s.hasMember(name));
+      if (status.epoch() < epoch && !removed) {
+        behind.add(name + " has epoch " + status.epoch());
+      }
+    });
     return behind;
   }
 

@@ -28,18 +28,16 @@ public record Splits(Cluster cluster) {
   /** Waits until every node that answers knows that the split at {@code slot} is over. */
   public void await(int slot) {
     responding()
-        .forEach(
-            node ->
-                Await.until(
-                    "the split at " + slot,
-                    Cluster.READY_LIMIT,
-                    () -> {
-                      JSONObject growth = growth(node);
-                      return growth.getBooleanValue("done")
-                          && groups(growth)
-                              .anyMatch(group -> group.getIntValue("firstSlot") == slot);
-                    },
-                    cluster::logs));
+        .forEach(node ->
+            Await.until(
+                "the split at " + slot,
+                Cluster.READY_LIMIT,
+                () -> {
+                  JSONObject growth = growth(node);
+                  return growth.getBooleanValue("done")
+                      && groups(growth).anyMatch(group -> group.getIntValue("firstSlot") == slot);
+                },
+                cluster::logs));
   }
 
   private IntStream responding() {

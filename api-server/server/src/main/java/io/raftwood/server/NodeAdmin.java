@@ -267,13 +267,12 @@ final class NodeAdmin implements ClusterAdmin {
   public CompletableFuture<List<GroupCheck>> check(JobProgress progress) {
     return hashes
         .check(progress)
-        .thenApply(
-            checks -> {
-              checks.stream()
-                  .filter(GroupCheck::equal)
-                  .forEach(check -> divergence.equal(check.group(), check.index()));
-              return checks;
-            });
+        .thenApply(checks -> {
+          checks.stream()
+              .filter(GroupCheck::equal)
+              .forEach(check -> divergence.equal(check.group(), check.index()));
+          return checks;
+        });
   }
 
   @Override

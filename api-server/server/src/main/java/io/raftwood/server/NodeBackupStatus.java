@@ -56,9 +56,8 @@ record NodeBackupStatus(NodeReplication node, RequestRouter router) implements B
     GaugeWithCallback.builder()
         .name(name)
         .help(help)
-        .callback(
-            callback ->
-                stored().ifPresent(status -> callback.call(millis.applyAsLong(status) / 1e3)))
+        .callback(callback ->
+            stored().ifPresent(status -> callback.call(millis.applyAsLong(status) / 1e3)))
         .register(node.registry);
   }
 }

@@ -83,10 +83,9 @@ final class NodeReplication implements AutoCloseable {
   NodeReplication(ServerConfig config, Optional<TlsIdentity> identity, NodeExits exits) {
     String self = config.node().name();
     Path directory = config.node().dataDir();
-    longQueries.setRejectedExecutionHandler(
-        (task, pool) -> {
-          throw new OverloadedException("too many long queries are queued");
-        });
+    longQueries.setRejectedExecutionHandler((task, pool) -> {
+      throw new OverloadedException("too many long queries are queued");
+    });
     data = DataDirectory.open(directory, self, ServerNode.STATE_ENTRIES);
     tablets =
         new RocksDbTabletStore(

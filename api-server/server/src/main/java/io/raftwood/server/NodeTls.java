@@ -41,13 +41,9 @@ public final class NodeTls implements PeerNames {
     if (pass == TlsMigrationStage.OFF) {
       return Optional.empty();
     }
-    return identity.map(
-        own ->
-            new PeerTls(
-                pass,
-                own,
-                config.node().name(),
-                new NodeTls(ConfigTranslation.plan(config), cluster)));
+    return identity.map(own ->
+        new PeerTls(
+            pass, own, config.node().name(), new NodeTls(ConfigTranslation.plan(config), cluster)));
   }
 
   /** The TLS line of {@code /readyz?verbose}; none on a node without certificates. */

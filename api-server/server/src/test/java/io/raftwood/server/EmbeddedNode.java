@@ -23,14 +23,13 @@ public final class EmbeddedNode implements NodeExits {
     node = new ServerNode(config, this);
     joined =
         node.start()
-            .whenComplete(
-                (outcome, failure) -> {
-                  if (failure != null) {
-                    fault("the node cannot start", failure);
-                  } else if (outcome instanceof JoinOutcome.Refused why) {
-                    refused(why);
-                  }
-                });
+            .whenComplete((outcome, failure) -> {
+              if (failure != null) {
+                fault("the node cannot start", failure);
+              } else if (outcome instanceof JoinOutcome.Refused why) {
+                refused(why);
+              }
+            });
   }
 
   /** Returns once the node is a member, with its replicas started, or was refused. */

@@ -308,14 +308,13 @@ public final class CompareCommand implements Callable<Integer> {
       return Stream.of(ComparedWorkload.values())
           .filter(workload -> workload.token().equals(text))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "'"
-                          + text
-                          + "' is not put, get-linearizable, get-plain or range,"
-                          + " nor range-plain, put-range, put-16 or get-16,"
-                          + " nor another workload that --help lists"));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "'"
+                      + text
+                      + "' is not put, get-linearizable, get-plain or range,"
+                      + " nor range-plain, put-range, put-16 or get-16,"
+                      + " nor another workload that --help lists"));
     }
   }
 }

@@ -77,14 +77,13 @@ record CompareReport(
   /** One line of JSON: every report, and the notes. */
   String toJson() {
     List<JsonObject> cells = new ArrayList<>();
-    reports.forEach(
-        (cell, rounds) ->
-            cells.add(
-                new JsonObject()
-                    .put("workload", cell.workload().token())
-                    .put("server", cell.peer())
-                    .put("connections", cell.connections())
-                    .put("rounds", rounds.stream().map(LoadReport::json).toList())));
+    reports.forEach((cell, rounds) ->
+        cells.add(
+            new JsonObject()
+                .put("workload", cell.workload().token())
+                .put("server", cell.peer())
+                .put("connections", cell.connections())
+                .put("rounds", rounds.stream().map(LoadReport::json).toList())));
     JsonObject json = new JsonObject().put("results", cells).put("floors", floors.json());
     json.put("round_trip_ms", roundTrip.toMillis());
     return json.put("notes", String.join("\n", notes)).toString();

@@ -24,14 +24,13 @@ record CpuRatios(Map<CompareRun.Cell, List<Double>> micros) {
   /** The ratios of {@code reports}; a server whose CPU time is not known is left out. */
   static CpuRatios of(Map<CompareRun.Cell, List<LoadReport>> reports) {
     Map<CompareRun.Cell, List<Double>> micros = new LinkedHashMap<>();
-    reports.forEach(
-        (cell, rounds) -> {
-          List<Double> known =
-              rounds.stream().flatMap(round -> round.cpuMicrosPerOperation().stream()).toList();
-          if (known.size() == rounds.size()) {
-            micros.put(cell, known);
-          }
-        });
+    reports.forEach((cell, rounds) -> {
+      List<Double> known =
+          rounds.stream().flatMap(round -> round.cpuMicrosPerOperation().stream()).toList();
+      if (known.size() == rounds.size()) {
+        micros.put(cell, known);
+      }
+    });
     return new CpuRatios(micros);
   }
 

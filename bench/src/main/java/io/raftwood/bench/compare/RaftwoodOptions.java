@@ -55,11 +55,10 @@ final class RaftwoodOptions {
         .filter(workload -> workload.needsRedis() && !byRedis)
         .findFirst()
         .map(workload -> workload.token() + " needs --redis")
-        .or(
-            () ->
-                otherBuild
-                    .filter(file -> Files.isDirectory(file) || !Files.isExecutable(file))
-                    .map(file -> "--other-build: " + file + " is not executable"));
+        .or(() ->
+            otherBuild
+                .filter(file -> Files.isDirectory(file) || !Files.isExecutable(file))
+                .map(file -> "--other-build: " + file + " is not executable"));
   }
 
   /** Whether all its clusters have several nodes, and can be started at a {@link Distance}. */

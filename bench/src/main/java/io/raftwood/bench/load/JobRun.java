@@ -133,13 +133,12 @@ public final class JobRun {
     AtomicInteger left = new AtomicInteger(jobs);
     for (JobClient client : some) {
       var unused =
-          tasks.submit(
-              () -> {
-                while (left.getAndDecrement() > 0) {
-                  step.run(client);
-                }
-                return null;
-              });
+          tasks.submit(() -> {
+            while (left.getAndDecrement() > 0) {
+              step.run(client);
+            }
+            return null;
+          });
     }
   }
 

@@ -70,10 +70,9 @@ public final class LoadCommand implements Callable<Integer> {
 
   /** For servers that speak no TLS. */
   public LoadCommand() {
-    this(
-        (ca, certificate, key) -> {
-          throw new IllegalArgumentException("https:// cannot be used here");
-        });
+    this((ca, certificate, key) -> {
+      throw new IllegalArgumentException("https:// cannot be used here");
+    });
   }
 
   /** For servers that speak TLS, {@code contexts} reads the certificates. */

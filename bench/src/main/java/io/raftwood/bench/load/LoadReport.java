@@ -81,10 +81,9 @@ public record LoadReport(
     return servers
         .filter(all -> responded > 0 && !all.isEmpty())
         .filter(all -> all.stream().allMatch(server -> server.writtenBytes().isPresent()))
-        .map(
-            all ->
-                all.stream().mapToLong(server -> server.writtenBytes().getAsLong()).sum()
-                    / (double) responded);
+        .map(all ->
+            all.stream().mapToLong(server -> server.writtenBytes().getAsLong()).sum()
+                / (double) responded);
   }
 
   /** Memory of all servers in RAM at the end; empty if they are not known. */
@@ -242,12 +241,11 @@ public record LoadReport(
 
   private List<JsonObject> serversJson() {
     return servers.orElse(List.of()).stream()
-        .map(
-            server ->
-                new JsonObject()
-                    .put("pid", server.pid())
-                    .put("cpu_us", server.cpuMicros())
-                    .put("rss_bytes", server.residentBytes()))
+        .map(server ->
+            new JsonObject()
+                .put("pid", server.pid())
+                .put("cpu_us", server.cpuMicros())
+                .put("rss_bytes", server.residentBytes()))
         .toList();
   }
 

@@ -59,15 +59,14 @@ final class RecordPreload {
       for (int client = 0; client < CLIENTS; client++) {
         int number = client;
         parts.add(
-            clients.submit(
-                () -> {
-                  if (plan.workload().dialect() == Dialect.HUSTDB) {
-                    puts(number, progress);
-                  } else {
-                    msets(number, progress);
-                  }
-                  return null;
-                }));
+            clients.submit(() -> {
+              if (plan.workload().dialect() == Dialect.HUSTDB) {
+                puts(number, progress);
+              } else {
+                msets(number, progress);
+              }
+              return null;
+            }));
       }
       for (Future<Object> part : parts) {
         part.get();

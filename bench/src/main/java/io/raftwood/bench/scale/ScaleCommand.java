@@ -142,15 +142,14 @@ public final class ScaleCommand implements Callable<Integer> {
     return Stream.of(Dimension.values())
         .filter(dimension -> dimension.token().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(),
-                    "'"
-                        + name
-                        + "' is not one of "
-                        + Stream.of(Dimension.values())
-                            .map(Dimension::token)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new ParameterException(
+                spec.commandLine(),
+                "'"
+                    + name
+                    + "' is not one of "
+                    + Stream.of(Dimension.values())
+                        .map(Dimension::token)
+                        .collect(Collectors.joining(", "))));
   }
 }

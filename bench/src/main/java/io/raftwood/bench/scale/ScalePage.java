@@ -19,9 +19,8 @@ final class ScalePage {
     Page page = new Page("raftwood bench scale");
     page.text("One dimension grows, the others are fixed. CPU is the total of all nodes.");
     Map<Dimension, List<ScalePoint>> byDimension = new EnumMap<>(Dimension.class);
-    points.forEach(
-        point ->
-            byDimension.computeIfAbsent(point.dimension(), key -> new ArrayList<>()).add(point));
+    points.forEach(point ->
+        byDimension.computeIfAbsent(point.dimension(), key -> new ArrayList<>()).add(point));
     byDimension.forEach((dimension, all) -> add(page, dimension, all));
     return page;
   }

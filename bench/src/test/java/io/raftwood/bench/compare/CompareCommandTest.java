@@ -108,11 +108,10 @@ class CompareCommandTest {
           new CompareRun(settings, line -> {}).run(List.of(ComparedWorkload.GET_PLAIN), peers);
       assertThat(reports.values())
           .hasSize(2)
-          .allSatisfy(
-              rounds ->
-                  assertThat(rounds)
-                      .extracting(round -> round.plan().workload().shape().seed())
-                      .containsExactly(1L, 2L, 3L));
+          .allSatisfy(rounds ->
+              assertThat(rounds)
+                  .extracting(round -> round.plan().workload().shape().seed())
+                  .containsExactly(1L, 2L, 3L));
     }
   }
 

@@ -97,10 +97,9 @@ class LoadCommandTest {
       assertThat(lines)
           .hasSize(50)
           .doesNotHaveDuplicates()
-          .allMatch(
-              line ->
-                  line.matches(
-                      "\\{\"call\":\"put\",\"key\":\"bench:[0-9]{10}\",\"val\":\"[a-z]{100}\"}"));
+          .allMatch(line ->
+              line.matches(
+                  "\\{\"call\":\"put\",\"key\":\"bench:[0-9]{10}\",\"val\":\"[a-z]{100}\"}"));
       assertThat(out.toString()).contains("\"commands_per_request\":50,");
     }
   }

@@ -35,11 +35,10 @@ class LoadRunTest {
                   Dialect.HUSTDB),
               new LoadPlan.Timing(Duration.ZERO, Duration.ofMillis(500), Duration.ofMinutes(1), 0));
       new LoadRun(plan, new ServerProcesses(List.of()), line -> {})
-          .with(
-              withheld -> {
-                withheld.add(server.address());
-                withholding.complete(null);
-              })
+          .with(withheld -> {
+            withheld.add(server.address());
+            withholding.complete(null);
+          })
           .run();
       assertThat(server.requests()).hasSizeLessThanOrEqualTo(1);
     }

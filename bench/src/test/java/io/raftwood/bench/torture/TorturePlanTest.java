@@ -130,10 +130,9 @@ class TorturePlanTest {
     StringWriter err = new StringWriter();
     CommandLine line =
         new CommandLine(
-            new TortureCommand(
-                (flags, arguments) -> {
-                  throw new AssertionError("nothing may start");
-                }));
+            new TortureCommand((flags, arguments) -> {
+              throw new AssertionError("nothing may start");
+            }));
     line.setErr(new PrintWriter(err, true));
     assertThat(line.execute(args)).isEqualTo(CommandLine.ExitCode.USAGE);
     return err.toString();

@@ -48,10 +48,9 @@ class HttpResponsesTest {
   void refusesWhatItCannotFrame() {
     assertThatThrownBy(() -> new HttpResponses().scan(bytes("SSH-2.0-OpenSSH_9\r\n"), NO_REPLIES))
         .isInstanceOf(IOException.class);
-    assertThatThrownBy(
-            () ->
-                new HttpResponses()
-                    .scan(bytes("HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n"), NO_REPLIES))
+    assertThatThrownBy(() ->
+            new HttpResponses()
+                .scan(bytes("HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n"), NO_REPLIES))
         .isInstanceOf(IOException.class);
     String noSize = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n";
     assertThatThrownBy(() -> new HttpResponses().scan(bytes(noSize), NO_REPLIES))

@@ -85,7 +85,8 @@ class SandboxTest {
         local before = cjson.encode(1 / 3) .. math.random() .. tostring({})
         cjson.encode_number_precision(3)
         math.randomseed(5)
-        return before""";
+        return before\
+        """;
 
     assertThat(Programs.show(source)).startsWith("\"0.33333").isEqualTo(Programs.show(source));
   }

@@ -104,7 +104,8 @@ class ScriptLimitsTest {
         local queue = {}
         for i = 1, 1024 do queue['k' .. i] = i end
         for i = 1, 20000 do queue['k' .. i], queue['k' .. i + 1024] = nil, i end
-        return queue.k21024""";
+        return queue.k21024\
+        """;
 
     assertThat(Programs.run(source, Budget.standard())).isEqualTo(20000.0);
   }
@@ -173,7 +174,8 @@ class ScriptLimitsTest {
           end
           %s
         end
-        return select(2, pcall(f)):sub(-16), depth > 55""";
+        return select(2, pcall(f)):sub(-16), depth > 55\
+        """;
 
     assertThat(onSmallStack(source.formatted(recursion)))
         .contains("stack overflow")

@@ -45,24 +45,22 @@ public record SlotRules(ClusterAdmin admin) {
     return admin
         .growth()
         .look()
-        .thenApply(
-            survey -> {
-              SlotRule now = survey.map().sharding().rule();
-              return Optional.of(pins.appliedTo(now))
-                  .filter(next -> !next.equals(now))
-                  .flatMap(survey::ruleObstacle);
-            })
+        .thenApply(survey -> {
+          SlotRule now = survey.map().sharding().rule();
+          return Optional.of(pins.appliedTo(now))
+              .filter(next -> !next.equals(now))
+              .flatMap(survey::ruleObstacle);
+        })
         .thenCompose(unlessRefused(() -> propose(pins, deadline)));
   }
 
   private CompletableFuture<Optional<String>> propose(ClusterCommand command, Deadline deadline) {
     return admin
         .propose(command, deadline)
-        .thenApply(
-            result ->
-                result instanceof ClusterResult.InvalidPlacement refused
-                    ? Optional.of(refused.reason())
-                    : Optional.empty());
+        .thenApply(result ->
+            result instanceof ClusterResult.InvalidPlacement refused
+                ? Optional.of(refused.reason())
+                : Optional.empty());
   }
 
   CompletableFuture<Optional<String>> set(SlotRule rule, Deadline deadline) {

@@ -39,19 +39,17 @@ public record ZoneHealth(ClusterMap map) {
         .findFirst()
         .map(voter -> voter + " has no zone")
         .or(() -> rule.breach(group.name(), group.voters()))
-        .or(
-            () ->
-                rule.zones().stream()
-                    .filter(zone -> rule.count(sound, zone) > group.mayFail())
-                    .findFirst()
-                    .map(
-                        zone ->
-                            group.name()
-                                + " needs zone "
-                                + zone
-                                + " while "
-                                + String.join(", ", group.lacking().keySet())
-                                + " cannot serve"));
+        .or(() ->
+            rule.zones().stream()
+                .filter(zone -> rule.count(sound, zone) > group.mayFail())
+                .findFirst()
+                .map(zone ->
+                    group.name()
+                        + " needs zone "
+                        + zone
+                        + " while "
+                        + String.join(", ", group.lacking().keySet())
+                        + " cannot serve"));
   }
 
   /** An alarm for each group that is placed against the rule, although there are zones enough. */
@@ -60,16 +58,13 @@ public record ZoneHealth(ClusterMap map) {
     return !rule.canHold()
         ? List.of()
         : map.begunGroups().stream()
-            .flatMap(
-                group ->
-                    rule
-                        .breach(group.name(), group.voters())
-                        .map(
-                            why ->
-                                new Alarm(
-                                    "zone:" + group.name(),
-                                    why + ": run 'raftwood admin nodes spread'"))
-                        .stream())
+            .flatMap(group ->
+                rule
+                    .breach(group.name(), group.voters())
+                    .map(why ->
+                        new Alarm(
+                            "zone:" + group.name(), why + ": run 'raftwood admin nodes spread'"))
+                    .stream())
             .toList();
   }
 }

@@ -100,12 +100,11 @@ public final class BackupViews implements AutoCloseable {
   public CompletableFuture<BackupView> begin(String group, Deadline deadline, Executor executor) {
     String id = ids.get();
     return begin(id, id, group, deadline, executor)
-        .whenComplete(
-            (view, failure) -> {
-              if (failure != null) {
-                end(id);
-              }
-            });
+        .whenComplete((view, failure) -> {
+          if (failure != null) {
+            end(id);
+          }
+        });
   }
 
   /**
@@ -229,12 +228,11 @@ public final class BackupViews implements AutoCloseable {
   }
 
   private void closeViews(BiPredicate<String, Open> which) {
-    open.forEach(
-        (id, view) -> {
-          if (which.test(id, view) && open.remove(id, view)) {
-            view.moment.close();
-          }
-        });
+    open.forEach((id, view) -> {
+      if (which.test(id, view) && open.remove(id, view)) {
+        view.moment.close();
+      }
+    });
   }
 
   /** Ends idle backups; called periodically. */

@@ -68,22 +68,20 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     Command begin = command(new RestoreCommand.Begin(id));
     Command raise = new KernelCommand.Raise(revision, clockMillis).toCommand();
     return beginAll(begin, options)
-        .thenCompose(
-            begun ->
-                begun.status() == RestoreResult.Status.DONE
-                    ? inAllGroups(group -> raised(group, raise, options))
-                    : end(id, options).thenApply(ended -> begun));
+        .thenCompose(begun ->
+            begun.status() == RestoreResult.Status.DONE
+                ? inAllGroups(group -> raised(group, raise, options))
+                : end(id, options).thenApply(ended -> begun));
   }
 
   /** A group that splits just before it is marked has a child that must be marked too. */
   private CompletableFuture<RestoreResult> beginAll(Command begin, RequestOptions options) {
     RequestOptions planned = options.plannedAt(client.slotEpoch());
     return inAllGroups(group -> send(group, begin, planned))
-        .exceptionallyCompose(
-            failure ->
-                isOutdated(planned, failure)
-                    ? beginAll(begin, options)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isOutdated(planned, failure)
+                ? beginAll(begin, options)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private boolean isOutdated(RequestOptions planned, Throwable failure) {
@@ -176,22 +174,20 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     int count = key.isPresent() ? units.size() : firstCommandUnits(units);
     List<List<Bytes>> rest = units.subList(count, units.size());
     return send(group, chunk.of(units.subList(0, count)).withKey(key), planned)
-        .<CompletableFuture<RestoreResult>>handle(
-            (first, failure) -> {
-              if (failure != null) {
-                return isOutdated(planned, failure)
-                    ? divide(chunk, units, planned)
-                    : CompletableFuture.failedFuture(failure);
-              }
-              if (key.isPresent() && isOfFewer(first, chunk, units)) {
-                return CompletableFuture.failedFuture(
-                    new OutcomeUnknownException(
-                        "the idempotency key has a result for fewer items"));
-              }
-              return rest.isEmpty() || first.status() != RestoreResult.Status.DONE
-                  ? CompletableFuture.completedFuture(first)
-                  : inTurn(group, chunk, rest, key, planned).thenApply(first::plus);
-            })
+        .<CompletableFuture<RestoreResult>>handle((first, failure) -> {
+          if (failure != null) {
+            return isOutdated(planned, failure)
+                ? divide(chunk, units, planned)
+                : CompletableFuture.failedFuture(failure);
+          }
+          if (key.isPresent() && isOfFewer(first, chunk, units)) {
+            return CompletableFuture.failedFuture(
+                new OutcomeUnknownException("the idempotency key has a result for fewer items"));
+          }
+          return rest.isEmpty() || first.status() != RestoreResult.Status.DONE
+              ? CompletableFuture.completedFuture(first)
+              : inTurn(group, chunk, rest, key, planned).thenApply(first::plus);
+        })
         .thenCompose(Function.identity());
   }
 

@@ -52,11 +52,9 @@ public final class WriteHolds {
     var unused = end.thenRun(() -> ends.remove(backup, end));
     Map<String, CompletableFuture<Long>> revisions = replicas.holdWrites(end);
     return CompletableFuture.allOf(revisions.values().toArray(new CompletableFuture<?>[0]))
-        .thenApply(
-            drained ->
-                revisions.entrySet().stream()
-                    .collect(
-                        Collectors.toMap(Map.Entry::getKey, group -> group.getValue().join())));
+        .thenApply(drained ->
+            revisions.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, group -> group.getValue().join())));
   }
 
   private synchronized CompletableFuture<Void> sharedEnd() {

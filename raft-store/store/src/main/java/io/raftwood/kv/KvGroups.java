@@ -76,11 +76,10 @@ public interface KvGroups {
       RequestOptions options, Function<RequestOptions, CompletableFuture<T>> plan) {
     int epoch = slotEpoch();
     return plan.apply(options.plannedAt(epoch))
-        .exceptionallyCompose(
-            failure ->
-                SlotsMovedException.isCauseOf(failure) && slotEpoch() > epoch
-                    ? replanning(options.alone(), plan)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            SlotsMovedException.isCauseOf(failure) && slotEpoch() > epoch
+                ? replanning(options.alone(), plan)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** The names of the nodes in the order of hustdb's {@code peer} numbers. */

@@ -65,19 +65,17 @@ public final class ReplyScope {
     var unused =
         taken
             .orTimeout(HANDOVER_SECONDS, TimeUnit.SECONDS)
-            .exceptionally(
-                late -> {
-                  grant.release();
-                  return null;
-                });
+            .exceptionally(late -> {
+              grant.release();
+              return null;
+            });
     try {
       around(executor)
-          .execute(
-              () -> {
-                taken.complete(null);
-                keep(grant);
-                task.run();
-              });
+          .execute(() -> {
+            taken.complete(null);
+            keep(grant);
+            task.run();
+          });
     } catch (RuntimeException refused) {
       taken.completeExceptionally(refused);
       throw refused;

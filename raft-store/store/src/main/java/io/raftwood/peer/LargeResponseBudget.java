@@ -81,12 +81,11 @@ public final class LargeResponseBudget {
     next();
     return turn.given()
         .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (given, failure) -> {
-              if (!given) {
-                giveUp(turn);
-              }
-            });
+        .whenComplete((given, failure) -> {
+          if (!given) {
+            giveUp(turn);
+          }
+        });
   }
 
   private void giveUp(Turn turn) {

@@ -33,13 +33,12 @@ public final class LongCall {
     var unused =
         CompletableFuture.supplyAsync(() -> result.isDone() ? result : probe.get(), later)
             .thenCompose(sent -> sent)
-            .whenComplete(
-                (reply, failure) -> {
-                  if (failure != null) {
-                    result.completeExceptionally(failure);
-                  } else if (!result.isDone()) {
-                    probeLater(result, probe, later);
-                  }
-                });
+            .whenComplete((reply, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(failure);
+              } else if (!result.isDone()) {
+                probeLater(result, probe, later);
+              }
+            });
   }
 }

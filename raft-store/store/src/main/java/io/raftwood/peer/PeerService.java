@@ -48,10 +48,9 @@ public interface PeerService {
   static Optional<CompletableFuture<Bytes>> refusal(Optional<String> sender, String claimed) {
     return sender
         .filter(node -> !node.equals(claimed))
-        .map(
-            node ->
-                CompletableFuture.failedFuture(
-                    new IllegalArgumentException(
-                        "node '" + node + "' speaks as node '" + claimed + "'")));
+        .map(node ->
+            CompletableFuture.failedFuture(
+                new IllegalArgumentException(
+                    "node '" + node + "' speaks as node '" + claimed + "'")));
   }
 }

@@ -35,13 +35,12 @@ public record ClientKey(Bytes name, Bytes user, Bytes request, boolean whole) {
   /** The client key that {@code key} is, if it is one. */
   public static Optional<ClientKey> of(Optional<Bytes> key) {
     return key.filter(ClientKey::isOne)
-        .map(
-            bytes ->
-                new ClientKey(
-                    bytes.slice(1, 1 + bytes.at(0)),
-                    bytes.slice(USER_AT, REQUEST_AT),
-                    bytes.slice(REQUEST_AT, BYTES - 1),
-                    bytes.at(BYTES - 1) != 0));
+        .map(bytes ->
+            new ClientKey(
+                bytes.slice(1, 1 + bytes.at(0)),
+                bytes.slice(USER_AT, REQUEST_AT),
+                bytes.slice(REQUEST_AT, BYTES - 1),
+                bytes.at(BYTES - 1) != 0));
   }
 
   static boolean isOne(Bytes key) {

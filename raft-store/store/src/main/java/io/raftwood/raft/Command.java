@@ -25,13 +25,12 @@ public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload,
     if (family < 0 || family > 255) {
       throw new IllegalArgumentException("family " + family + " is not within 0..255");
     }
-    idempotencyKey.ifPresent(
-        key -> {
-          if (key.isEmpty() || isTooLong(key)) {
-            throw new IllegalArgumentException(
-                "an idempotency key has 1.." + IDEMPOTENCY_KEY_BYTES_MAX + " bytes");
-          }
-        });
+    idempotencyKey.ifPresent(key -> {
+      if (key.isEmpty() || isTooLong(key)) {
+        throw new IllegalArgumentException(
+            "an idempotency key has 1.." + IDEMPOTENCY_KEY_BYTES_MAX + " bytes");
+      }
+    });
   }
 
   /** Whether {@code key} is longer than a plain key, and no {@link ClientKey}. */

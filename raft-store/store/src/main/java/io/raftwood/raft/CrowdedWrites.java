@@ -19,10 +19,9 @@ public final class CrowdedWrites {
     CompletableFuture<Replicated<T>> reply = write.get();
     return options.bundle().isPresent()
         ? reply
-        : reply.thenCompose(
-            done ->
-                crowded.equals(done.value()) && !options.deadline().passed()
-                    ? resend(options, crowded, write)
-                    : reply);
+        : reply.thenCompose(done ->
+            crowded.equals(done.value()) && !options.deadline().passed()
+                ? resend(options, crowded, write)
+                : reply);
   }
 }

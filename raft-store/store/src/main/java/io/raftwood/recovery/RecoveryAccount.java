@@ -21,10 +21,8 @@ public final class RecoveryAccount {
     lines.add("given up: " + (plan.lost().isEmpty() ? "-" : String.join(", ", plan.lost())));
     plan.formation().members().stream()
         .filter(node -> plan.moved().contains(node.name()))
-        .forEach(
-            node ->
-                lines.add(
-                    node.name() + " moves to http " + node.http() + " and raft " + node.raft()));
+        .forEach(node ->
+            lines.add(node.name() + " moves to http " + node.http() + " and raft " + node.raft()));
     for (RecoveryPlan.Choice choice : plan.groups()) {
       lines.add(
           choice.group()
@@ -46,10 +44,9 @@ public final class RecoveryAccount {
     return plan.sharding()
         .flatMap(sharding -> sharding.originOf(choice.group()))
         .filter(split -> choice.lastIndex() == 0)
-        .map(
-            split ->
-                "no log is left; starts from %s on %s, WITHOUT ANY WRITE SINCE THE SPLIT"
-                    .formatted(split.parent(), choice.node()))
+        .map(split ->
+            "no log is left; starts from %s on %s, WITHOUT ANY WRITE SINCE THE SPLIT"
+                .formatted(split.parent(), choice.node()))
         .orElse(
             "the log of %s, last entry %s/%s (term/index)"
                 .formatted(choice.node(), choice.lastTerm(), choice.lastIndex()));

@@ -81,9 +81,8 @@ public final class RecoveryPlanner {
         map.groups().stream()
             .filter(group -> !CacheRoster.names(group.name()))
             .sorted(
-                Comparator.comparingInt(
-                    group ->
-                        map.sharding().originOf(group.name()).map(GroupSplit::slotEpoch).orElse(0)))
+                Comparator.comparingInt(group ->
+                    map.sharding().originOf(group.name()).map(GroupSplit::slotEpoch).orElse(0)))
             .toList();
     planner.requireAllGroups(groups);
     groups.forEach(planner::requireAllSlots);
@@ -111,13 +110,12 @@ public final class RecoveryPlanner {
     return survivors.stream()
         .flatMap(survivor -> survivor.map().stream())
         .max(Comparator.comparingLong(ClusterMap::epoch))
-        .orElseThrow(
-            () ->
-                new RecoveryRefusedException(
-                    "no node that was asked has a replica of the meta group: if others have"
-                        + " survived, run '"
-                        + ASSIST
-                        + "' on each of them first; else restore a backup"));
+        .orElseThrow(() ->
+            new RecoveryRefusedException(
+                "no node that was asked has a replica of the meta group: if others have"
+                    + " survived, run '"
+                    + ASSIST
+                    + "' on each of them first; else restore a backup"));
   }
 
   private String adviceOnMoved() {
@@ -198,12 +196,10 @@ public final class RecoveryPlanner {
     return candidates(split.parent()).stream()
         .max(LONGEST)
         .filter(parent -> parent.slots().contains(split.cut()))
-        .map(
-            parent ->
-                new Candidate(
-                    parent.survivor(),
-                    new StoredReplicaState(
-                        split.child(), 0, 0, parent.remains().voters(), List.of())));
+        .map(parent ->
+            new Candidate(
+                parent.survivor(),
+                new StoredReplicaState(split.child(), 0, 0, parent.remains().voters(), List.of())));
   }
 
   /** The first of equals: survivors come in a fixed order. */
@@ -224,10 +220,9 @@ public final class RecoveryPlanner {
 
   private boolean hasToSplit(Candidate candidate) {
     return map.sharding().splits().stream()
-        .anyMatch(
-            split ->
-                split.parent().equals(candidate.remains().group())
-                    && candidate.slots().contains(split.cut()));
+        .anyMatch(split ->
+            split.parent().equals(candidate.remains().group())
+                && candidate.slots().contains(split.cut()));
   }
 
   /** Whether the group would lose replicas by a recovery that it does not need. */
@@ -240,12 +235,11 @@ public final class RecoveryPlanner {
         && unmoved.containsAll(voters)
         && all.stream().map(one -> one.survivor().peer()).toList().containsAll(voters)
         && all.stream()
-            .allMatch(
-                one ->
-                    !one.isSeed()
-                        && one.remains().electable(peers)
-                        && voters.equals(Set.copyOf(one.remains().voters()))
-                        && one.survivor().ownership(group.name()).epoch() == epoch);
+            .allMatch(one ->
+                !one.isSeed()
+                    && one.remains().electable(peers)
+                    && voters.equals(Set.copyOf(one.remains().voters()))
+                    && one.survivor().ownership(group.name()).epoch() == epoch);
   }
 
   /**
@@ -272,13 +266,12 @@ public final class RecoveryPlanner {
     List<String> others =
         candidates(group.name()).stream()
             .filter(candidate -> !candidate.survivor().equals(best.survivor()))
-            .map(
-                candidate ->
-                    candidate.survivor().node()
-                        + " at "
-                        + candidate.remains().lastTerm()
-                        + "/"
-                        + candidate.remains().lastIndex())
+            .map(candidate ->
+                candidate.survivor().node()
+                    + " at "
+                    + candidate.remains().lastTerm()
+                    + "/"
+                    + candidate.remains().lastIndex())
             .toList();
     return new RecoveryPlan.Choice(
         group.name(),

@@ -25,12 +25,11 @@ record SurvivorAddresses(ClusterMap map, List<SurvivorState> survivors) {
     return survivors.stream()
         .filter(survivor -> survivor.node().equals(node.name()))
         .findFirst()
-        .map(
-            survivor ->
-                new FormationPlan.Node(
-                    node.name(),
-                    survivor.http().orElse(node.http()),
-                    new NodeAddress(survivor.peer().host(), survivor.peer().port())));
+        .map(survivor ->
+            new FormationPlan.Node(
+                node.name(),
+                survivor.http().orElse(node.http()),
+                new NodeAddress(survivor.peer().host(), survivor.peer().port())));
   }
 
   /** The names of the survivors that cannot start until the map has their new addresses. */
@@ -51,9 +50,8 @@ record SurvivorAddresses(ClusterMap map, List<SurvivorState> survivors) {
     return new Formation(
         dataGroups,
         nodes().stream()
-            .map(
-                node ->
-                    new Formation.Member(node.name(), node.http(), node.raft(), randomIds.get()))
+            .map(node ->
+                new Formation.Member(node.name(), node.http(), node.raft(), randomIds.get()))
             .toList());
   }
 }

@@ -178,15 +178,14 @@ abstract class Attempts {
   final void execute(Runnable task) {
     options
         .executor()
-        .execute(
-            () -> {
-              executing = Thread.currentThread();
-              try {
-                task.run();
-              } finally {
-                executing = null;
-              }
-            });
+        .execute(() -> {
+          executing = Thread.currentThread();
+          try {
+            task.run();
+          } finally {
+            executing = null;
+          }
+        });
   }
 
   /**
@@ -269,9 +268,8 @@ abstract class Attempts {
         send(group, address.get(), Duration.ofMillis(deadline().remainingMillis()));
     followsNewLeaderAfter()
         .map(patience -> Deadline.after(hinted ? router.leaderSilence() : patience))
-        .ifPresent(
-            from ->
-                router.pending().add(sent, () -> check(sent, group, leader.orElseThrow(), from)));
+        .ifPresent(from ->
+            router.pending().add(sent, () -> check(sent, group, leader.orElseThrow(), from)));
     onceDone(sent, () -> sent.whenComplete(this::forwarded));
   }
 
@@ -295,13 +293,12 @@ abstract class Attempts {
     return router
         .forwarder()
         .send(address, forwardRequest(group), timeout, grace())
-        .handle(
-            (reply, failure) -> {
-              if (failure != null) {
-                throw known(group, failure);
-              }
-              return reply(reply);
-            });
+        .handle((reply, failure) -> {
+          if (failure != null) {
+            throw known(group, failure);
+          }
+          return reply(reply);
+        });
   }
 
   private ReplicationException known(String group, Throwable failure) {
@@ -349,14 +346,13 @@ abstract class Attempts {
     }
     long pause = pauseMillis;
     pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, pauseMillis * 2);
-    unlessStopping(
-        () ->
-            router
-                .timer()
-                .schedule(
-                    () -> unlessStopping(() -> options.executor().execute(this::attempt)),
-                    pause,
-                    TimeUnit.MILLISECONDS));
+    unlessStopping(() ->
+        router
+            .timer()
+            .schedule(
+                () -> unlessStopping(() -> options.executor().execute(this::attempt)),
+                pause,
+                TimeUnit.MILLISECONDS));
   }
 
   private void unlessStopping(Runnable handOver) {
@@ -375,15 +371,14 @@ abstract class Attempts {
     onceDone(
         last,
         () ->
-            last.whenComplete(
-                (reply, failure) -> {
-                  if (failure == null) {
-                    result.complete(reply);
-                  } else if (SlotsMovedException.isCauseOf(failure)) {
-                    retryOrFail(ForwardService.known(failure));
-                  } else {
-                    result.completeExceptionally(ForwardService.known(failure));
-                  }
-                }));
+            last.whenComplete((reply, failure) -> {
+              if (failure == null) {
+                result.complete(reply);
+              } else if (SlotsMovedException.isCauseOf(failure)) {
+                retryOrFail(ForwardService.known(failure));
+              } else {
+                result.completeExceptionally(ForwardService.known(failure));
+              }
+            }));
   }
 }

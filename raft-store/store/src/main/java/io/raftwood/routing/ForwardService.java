@@ -102,9 +102,8 @@ public final class ForwardService implements PeerService {
     }
     return replica
         .propose(write.command(), deadline, WriteAttempts.APPLY_GRACE)
-        .thenApply(
-            done ->
-                new ForwardReply.Result(done.result(), done.index(), ReadConsistency.LINEARIZABLE))
+        .thenApply(done ->
+            new ForwardReply.Result(done.result(), done.index(), ReadConsistency.LINEARIZABLE))
         .handle(ForwardService::reply);
   }
 
@@ -128,23 +127,21 @@ public final class ForwardService implements PeerService {
           takesLong ? longQueries : shortQueries,
           () ->
               ask(afterwards)
-                  .thenCompose(
-                      reply ->
-                          unsent.take(reply.length())
-                              ? CompletableFuture.completedFuture(reply)
-                              : replyLater(unsent, reply.length())));
+                  .thenCompose(reply ->
+                      unsent.take(reply.length())
+                          ? CompletableFuture.completedFuture(reply)
+                          : replyLater(unsent, reply.length())));
     }
 
     /** Waits for budget for half the timeout; the rest is for the reply or refusal to arrive. */
     private CompletableFuture<Bytes> replyLater(LargeResponseBudget unsent, int bytes) {
       return unsent
           .await(bytes, Duration.ofMillis(deadline.remainingMillis() / 2))
-          .thenCompose(
-              given ->
-                  given
-                      ? on(longQueries, () -> ask(longQueries))
-                          .thenApply(reply -> unsent.replied(bytes, reply))
-                      : CompletableFuture.completedFuture(OVER_BUDGET));
+          .thenCompose(given ->
+              given
+                  ? on(longQueries, () -> ask(longQueries))
+                      .thenApply(reply -> unsent.replied(bytes, reply))
+                  : CompletableFuture.completedFuture(OVER_BUDGET));
     }
 
     /** The future never fails: a failure is encoded as a reply. */
@@ -166,11 +163,10 @@ public final class ForwardService implements PeerService {
       }
       return replica
           .query(read.query(), read.consistency(), deadline, afterwards)
-          .thenApply(
-              reply ->
-                  ForwardReply.encode(
-                      new ForwardReply.Result(
-                          reply.result(), reply.appliedIndex(), reply.consistency())));
+          .thenApply(reply ->
+              ForwardReply.encode(
+                  new ForwardReply.Result(
+                      reply.result(), reply.appliedIndex(), reply.consistency())));
     }
   }
 

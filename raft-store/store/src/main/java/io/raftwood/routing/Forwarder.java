@@ -109,14 +109,13 @@ final class Forwarder {
     Deadline deadline = Deadline.after(timeout);
     return enqueue(
             address, with(read, IfCached.wrap(read.query()), read.timeLeftMillis()), timeout, grace)
-        .thenCompose(
-            reply -> {
-              if (!reply.result().equals(IfCached.MISSED)) {
-                return CompletableFuture.completedFuture(reply);
-              }
-              long left = Math.max(1, deadline.remainingMillis());
-              return sendAlone(address, with(read, read.query(), left), Duration.ofMillis(left));
-            });
+        .thenCompose(reply -> {
+          if (!reply.result().equals(IfCached.MISSED)) {
+            return CompletableFuture.completedFuture(reply);
+          }
+          long left = Math.max(1, deadline.remainingMillis());
+          return sendAlone(address, with(read, read.query(), left), Duration.ofMillis(left));
+        });
   }
 
   private static ForwardRequest with(ForwardRequest.Read read, Query query, long millisLeft) {
@@ -263,12 +262,11 @@ final class Forwarder {
       long left = Math.max(1, together.get(0).deadline().remainingMillis());
       long sentNanos = delay.now();
       sendAlone(destination.address(), bundle(together, left), destination.grace().plusMillis(left))
-          .whenComplete(
-              (result, failure) -> {
-                // Send the queued requests before completing the replies.
-                replied(sentNanos, together.size());
-                settle(together, result, failure);
-              });
+          .whenComplete((result, failure) -> {
+            // Send the queued requests before completing the replies.
+            replied(sentNanos, together.size());
+            settle(together, result, failure);
+          });
     }
 
     private void settle(List<Asked> together, ForwardReply.Result result, Throwable failure) {

@@ -135,15 +135,14 @@ final class LargeCommands {
     void start() {
       long began = System.nanoTime();
       send.get()
-          .whenComplete(
-              (done, failure) -> {
-                over(bytes, System.nanoTime() - began);
-                if (failure == null) {
-                  result.complete(done);
-                } else {
-                  result.completeExceptionally(Futures.cause(failure));
-                }
-              });
+          .whenComplete((done, failure) -> {
+            over(bytes, System.nanoTime() - began);
+            if (failure == null) {
+              result.complete(done);
+            } else {
+              result.completeExceptionally(Futures.cause(failure));
+            }
+          });
     }
 
     void refuse() {

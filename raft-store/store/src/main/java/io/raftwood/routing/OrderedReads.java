@@ -177,11 +177,10 @@ final class OrderedReads {
               });
     }
     all.thenRun(() -> then.accept(found))
-        .exceptionally(
-            failure -> {
-              fail(open, failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          fail(open, failure);
+          return null;
+        });
   }
 
   private CompletableFuture<List<Found>> ask(List<Read> ofGroup, boolean stamped) {
@@ -199,12 +198,10 @@ final class OrderedReads {
             queries.size() == 1 ? first.query() : BundleCodec.ofQueries(queries),
             options.until(Deadline.after(timeout)))
         .thenApply(done -> found(parts(done, queries.size()), keys))
-        .exceptionally(
-            failure -> {
-              fail(
-                  open.stream().filter(one -> one.group().equals(first.group())).toList(), failure);
-              return List.of();
-            });
+        .exceptionally(failure -> {
+          fail(open.stream().filter(one -> one.group().equals(first.group())).toList(), failure);
+          return List.of();
+        });
   }
 
   private static List<Replicated<Bytes>> parts(Replicated<Bytes> done, int count) {

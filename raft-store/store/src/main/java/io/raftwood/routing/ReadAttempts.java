@@ -48,13 +48,12 @@ final class ReadAttempts extends Attempts {
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
         .query(query.routedBy(slotEpoch()), consistency, deadline(), this::execute)
-        .thenApply(
-            reply -> {
-              if (isOutdated(reply.consistency())) {
-                throw new NotLeaderException(replica.group(), replica.leader());
-              }
-              return new Replicated<>(reply.result(), reply.appliedIndex(), isStale());
-            });
+        .thenApply(reply -> {
+          if (isOutdated(reply.consistency())) {
+            throw new NotLeaderException(replica.group(), replica.leader());
+          }
+          return new Replicated<>(reply.result(), reply.appliedIndex(), isStale());
+        });
   }
 
   /** Whether a follower met a record that may have expired, which only the leader can decide. */
@@ -128,11 +127,10 @@ final class ReadAttempts extends Attempts {
     }
     return Optional.of(
         askHere(here.get())
-            .exceptionallyCompose(
-                failed ->
-                    Futures.cause(failed) instanceof GroupUnavailableException unavailable
-                        ? askOthers(group, unavailable.getMessage())
-                        : CompletableFuture.failedFuture(failed)));
+            .exceptionallyCompose(failed ->
+                Futures.cause(failed) instanceof GroupUnavailableException unavailable
+                    ? askOthers(group, unavailable.getMessage())
+                    : CompletableFuture.failedFuture(failed)));
   }
 
   /** Asks the other hosts in turn; {@code why} is the failure if there is none. */
@@ -148,11 +146,10 @@ final class ReadAttempts extends Attempts {
       NodeAddress host = hosts.get(i);
       int left = hosts.size() - i;
       reply =
-          reply.exceptionallyCompose(
-              failed ->
-                  SlotsMovedException.isCauseOf(failed)
-                      ? CompletableFuture.failedFuture(failed)
-                      : send(group, host, share(left)));
+          reply.exceptionallyCompose(failed ->
+              SlotsMovedException.isCauseOf(failed)
+                  ? CompletableFuture.failedFuture(failed)
+                  : send(group, host, share(left)));
     }
     return reply;
   }

@@ -29,18 +29,16 @@ record ReplicaRead(
    */
   CompletableFuture<Replicated<Bytes>> run() {
     return ask()
-        .thenCompose(
-            first ->
-                consistency() == ReadConsistency.LINEARIZABLE
-                        && first.consistency() == ReadConsistency.LOCAL
-                    ? router.read(group, query, options).thenCompose(leaders -> ask())
-                    : CompletableFuture.completedFuture(first))
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure != null && SlotsMovedException.isCauseOf(failure)) {
-                router.locator().moved(group, query.slotEpoch());
-              }
-            })
+        .thenCompose(first ->
+            consistency() == ReadConsistency.LINEARIZABLE
+                    && first.consistency() == ReadConsistency.LOCAL
+                ? router.read(group, query, options).thenCompose(leaders -> ask())
+                : CompletableFuture.completedFuture(first))
+        .whenComplete((reply, failure) -> {
+          if (failure != null && SlotsMovedException.isCauseOf(failure)) {
+            router.locator().moved(group, query.slotEpoch());
+          }
+        })
         .thenApply(reply -> new Replicated<>(reply.result(), reply.appliedIndex(), false));
   }
 

@@ -114,10 +114,9 @@ public final class RequestRouter implements GroupClient, Transactions {
             options.idempotencyKey(),
             TransactionCodec.encode(transaction));
     return CrowdedWrites.resend(options.alone(), CROWDED, () -> attempt(owner, command, options))
-        .thenApply(
-            done ->
-                new Replicated<>(
-                    TransactionCodec.result(done.value()), done.appliedIndex(), done.stale()));
+        .thenApply(done ->
+            new Replicated<>(
+                TransactionCodec.result(done.value()), done.appliedIndex(), done.stale()));
   }
 
   private CompletableFuture<Replicated<Bytes>> attempt(

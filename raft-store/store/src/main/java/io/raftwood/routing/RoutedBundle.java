@@ -115,10 +115,9 @@ final class RoutedBundle implements Bundle {
       gatherQuery(asked);
     } else {
       groupOf(asked)
-          .map(
-              group ->
-                  new OrderedReads.Read(
-                      group, owner, query, nextKeys.get(), asked.options(), asked.reply()))
+          .map(group ->
+              new OrderedReads.Read(
+                  group, owner, query, nextKeys.get(), asked.options(), asked.reply()))
           .ifPresent(ordered::add);
       nextKeys = Optional.empty();
     }
@@ -157,9 +156,8 @@ final class RoutedBundle implements Bundle {
 
   private void gatherQuery(Asked<Query> asked) {
     groupOf(asked)
-        .map(
-            group ->
-                new Reading(group, asked.options().consistency(), asked.options().staleFallback()))
+        .map(group ->
+            new Reading(group, asked.options().consistency(), asked.options().staleFallback()))
         .ifPresent(
             reading -> queries.computeIfAbsent(reading, key -> new ArrayList<>()).add(asked));
   }
@@ -222,13 +220,11 @@ final class RoutedBundle implements Bundle {
         counted = true;
         router.countTogether("/batch", inOrder.stream().map(Asked::owner).toList());
       }
-      commands.forEach(
-          (group, all) ->
-              sendNext(parts(all, most(group, BundleCodec.COMMANDS_MAX), RoutedBundle::bytes)));
-      queries.forEach(
-          (reading, all) ->
-              parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
-                  .forEach(part -> TestFault.sendQueries(() -> ask(part))));
+      commands.forEach((group, all) ->
+          sendNext(parts(all, most(group, BundleCodec.COMMANDS_MAX), RoutedBundle::bytes)));
+      queries.forEach((reading, all) ->
+          parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
+              .forEach(part -> TestFault.sendQueries(() -> ask(part))));
     }
     // A caller that keeps the bundle must not retain large replies through it.
     commands.clear();
@@ -291,26 +287,23 @@ final class RoutedBundle implements Bundle {
       return;
     }
     write(part)
-        .whenComplete(
-            (done, failure) -> {
-              if (hasMoved(failure)) {
-                resend(
-                    Stream.concat(Stream.of(part), parts.stream()).flatMap(List::stream).toList(),
-                    List.of());
-                return;
-              }
-              fate.rolledBack = atomic && failure == null && BundleCodec.isRolledBack(done.value());
-              Optional<List<Bytes>> some =
-                  failure == null && !fate.rolledBack
-                      ? beforeCrowded(part, done)
-                      : Optional.empty();
-              some.ifPresent(results -> parts.addFirst(part.subList(results.size(), part.size())));
-              // Send the next part before completing the replies.
-              sendNext(parts);
-              some.ifPresentOrElse(
-                  results -> reply(part.subList(0, results.size()), results, done),
-                  () -> settle(part, done, failure));
-            });
+        .whenComplete((done, failure) -> {
+          if (hasMoved(failure)) {
+            resend(
+                Stream.concat(Stream.of(part), parts.stream()).flatMap(List::stream).toList(),
+                List.of());
+            return;
+          }
+          fate.rolledBack = atomic && failure == null && BundleCodec.isRolledBack(done.value());
+          Optional<List<Bytes>> some =
+              failure == null && !fate.rolledBack ? beforeCrowded(part, done) : Optional.empty();
+          some.ifPresent(results -> parts.addFirst(part.subList(results.size(), part.size())));
+          // Send the next part before completing the replies.
+          sendNext(parts);
+          some.ifPresentOrElse(
+              results -> reply(part.subList(0, results.size()), results, done),
+              () -> settle(part, done, failure));
+        });
   }
 
   /**
@@ -345,11 +338,10 @@ final class RoutedBundle implements Bundle {
       return router.write(first.owner(), command, options);
     }
     return keys.get()
-        .lend(
-            key -> {
-              options.origins().accept(RetryKey.origin(key));
-              return router.write(first.owner(), command.withKey(key), options);
-            });
+        .lend(key -> {
+          options.origins().accept(RetryKey.origin(key));
+          return router.write(first.owner(), command.withKey(key), options);
+        });
   }
 
   private void ask(List<Asked<Query>> part) {
@@ -359,14 +351,13 @@ final class RoutedBundle implements Bundle {
             first.owner(),
             together(part, BundleCodec::ofQueries),
             first.options().plannedAt(slotEpoch))
-        .whenComplete(
-            (done, failure) -> {
-              if (hasMoved(failure)) {
-                resend(List.of(), part);
-              } else {
-                settle(part, done, failure);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (hasMoved(failure)) {
+            resend(List.of(), part);
+          } else {
+            settle(part, done, failure);
+          }
+        });
   }
 
   /** Whether it is sent without a bundle around it. Only a bundle's result tells of a rollback. */

@@ -208,17 +208,16 @@ public final class DiskReads {
    */
   public void execute(Lane lane, Runnable task) {
     Pool pool = pools.get(lane);
-    pool.threads.execute(
-        () -> {
-          ACCOUNT.get().pooled = true;
-          int bytes = (int) Math.min(LANE_BYTES, (long) largestBytes.get() * lane.divisor);
-          pool.bytes.acquireUninterruptibly(bytes);
-          try {
-            task.run();
-          } finally {
-            pool.bytes.release(bytes);
-          }
-        });
+    pool.threads.execute(() -> {
+      ACCOUNT.get().pooled = true;
+      int bytes = (int) Math.min(LANE_BYTES, (long) largestBytes.get() * lane.divisor);
+      pool.bytes.acquireUninterruptibly(bytes);
+      try {
+        task.run();
+      } finally {
+        pool.bytes.release(bytes);
+      }
+    });
     pool.total.increment();
   }
 

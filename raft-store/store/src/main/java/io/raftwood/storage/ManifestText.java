@@ -25,13 +25,12 @@ final class ManifestText {
   private ManifestText() {}
 
   static void checkAttributes(Map<String, String> attributes) {
-    attributes.forEach(
-        (key, value) -> {
-          if (!KEY.matcher(key).matches() || hasControls(value)) {
-            throw new IllegalArgumentException(
-                "attribute " + key + "=" + value + " has characters that are not allowed");
-          }
-        });
+    attributes.forEach((key, value) -> {
+      if (!KEY.matcher(key).matches() || hasControls(value)) {
+        throw new IllegalArgumentException(
+            "attribute " + key + "=" + value + " has characters that are not allowed");
+      }
+    });
   }
 
   static String checkedName(String name) {
@@ -45,9 +44,8 @@ final class ManifestText {
     StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
     manifest
         .attributes()
-        .forEach(
-            (key, value) ->
-                text.append("attribute ").append(key).append('=').append(value).append('\n'));
+        .forEach((key, value) ->
+            text.append("attribute ").append(key).append('=').append(value).append('\n'));
     manifest.files().forEach((name, digest) -> appendFile(text, name, digest));
     byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
     return text.append(END).append(hash(body, body.length)).append('\n').toString();

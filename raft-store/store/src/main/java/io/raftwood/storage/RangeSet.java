@@ -123,12 +123,11 @@ final class RangeSet {
       byStart.values().stream()
           .sorted(Comparator.comparingLong(Range::weight))
           .toList()
-          .forEach(
-              lightest -> {
-                if (bytes > BYTES_MAX / 2) {
-                  drop(lightest);
-                }
-              });
+          .forEach(lightest -> {
+            if (bytes > BYTES_MAX / 2) {
+              drop(lightest);
+            }
+          });
     }
   }
 

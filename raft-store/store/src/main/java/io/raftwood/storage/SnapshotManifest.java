@@ -159,11 +159,10 @@ public final class SnapshotManifest {
     Map<String, FileDigest> shared = new TreeMap<>(filesOf(earlier));
     shared
         .entrySet()
-        .removeIf(
-            file -> {
-              Path path = directory.resolve(file.getKey());
-              return !isShared(path, earlier) || path.toFile().length() != file.getValue().length;
-            });
+        .removeIf(file -> {
+          Path path = directory.resolve(file.getKey());
+          return !isShared(path, earlier) || path.toFile().length() != file.getValue().length;
+        });
     return shared;
   }
 

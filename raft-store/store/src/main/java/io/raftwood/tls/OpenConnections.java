@@ -93,24 +93,22 @@ public final class OpenConnections {
   synchronized void sweep(Instant now) {
     connections.keySet().removeIf(connection -> !connection.open().getAsBoolean());
     Authorities newest = authorities.get();
-    connections.forEach(
-        (connection, trust) -> {
-          boolean expired = now.isAfter(trust.until());
-          if (trust.by().sameAs(newest) && !expired && trust.failures() == 0) {
-            return;
-          }
-          try {
-            connections.put(connection, validate(connection, newest, now));
-          } catch (CertificateException e) {
-            if (expired || trust.failures() == GRACE_SWEEPS) {
-              connections.remove(connection);
-              connection.close().accept(e);
-            } else {
-              connections.put(
-                  connection, new Trust(trust.by(), trust.until(), trust.failures() + 1));
-            }
-          }
-        });
+    connections.forEach((connection, trust) -> {
+      boolean expired = now.isAfter(trust.until());
+      if (trust.by().sameAs(newest) && !expired && trust.failures() == 0) {
+        return;
+      }
+      try {
+        connections.put(connection, validate(connection, newest, now));
+      } catch (CertificateException e) {
+        if (expired || trust.failures() == GRACE_SWEEPS) {
+          connections.remove(connection);
+          connection.close().accept(e);
+        } else {
+          connections.put(connection, new Trust(trust.by(), trust.until(), trust.failures() + 1));
+        }
+      }
+    });
   }
 
   /** The timer runs only while there are connections, so nobody has to stop it. */

@@ -110,10 +110,9 @@ public final class PemFile {
           file + ": the private key in it is damaged, or neither EC, RSA nor EdDSA", e);
     }
     return key.filter(found -> Credentials.fit(found, certificate.getPublicKey()))
-        .orElseThrow(
-            () ->
-                new BadCertificateException(
-                    file + ": is not the private key of the certificate in " + certificateFile));
+        .orElseThrow(() ->
+            new BadCertificateException(
+                file + ": is not the private key of the certificate in " + certificateFile));
   }
 
   /** {@code certificate} as PEM. */

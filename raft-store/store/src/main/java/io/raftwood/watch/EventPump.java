@@ -153,12 +153,11 @@ final class EventPump implements EventFeed.Following {
   public CompletableFuture<Void> reached(String group, ChangePosition place) {
     Waiter waiter = new Waiter(group, place, new CompletableFuture<>());
     feed.thread()
-        .execute(
-            () -> {
-              waiters.add(waiter);
-              // Commands without events move the end of a ring, but wake nobody.
-              Optional.ofNullable(readers.get(group)).ifPresent(Reader::wake);
-            });
+        .execute(() -> {
+          waiters.add(waiter);
+          // Commands without events move the end of a ring, but wake nobody.
+          Optional.ofNullable(readers.get(group)).ifPresent(Reader::wake);
+        });
     return waiter.reached();
   }
 

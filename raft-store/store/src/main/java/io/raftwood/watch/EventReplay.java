@@ -55,19 +55,18 @@ record EventReplay(
           new GroupUnavailableException(group + ": no node has the events from " + from));
     }
     return feed.pageFor(new ChangeRequest.Read(group, from, filter, PAGE_BYTES))
-        .thenCompose(
-            reply -> {
-              if (reply instanceof ChangeReply.TooOld) {
-                return complete(false);
-              }
-              if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
-                return on(later(), () -> read(group, from, until));
-              }
-              page.changes().before(until).decode().stream().map(KeyEvent::of).forEach(reader);
-              return page.next().compareTo(until) >= 0
-                  ? complete(true)
-                  : on(feed.thread(), () -> read(group, page.next(), until));
-            });
+        .thenCompose(reply -> {
+          if (reply instanceof ChangeReply.TooOld) {
+            return complete(false);
+          }
+          if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
+            return on(later(), () -> read(group, from, until));
+          }
+          page.changes().before(until).decode().stream().map(KeyEvent::of).forEach(reader);
+          return page.next().compareTo(until) >= 0
+              ? complete(true)
+              : on(feed.thread(), () -> read(group, page.next(), until));
+        });
   }
 
   private Executor later() {

@@ -33,13 +33,12 @@ final class Mirrors {
 
   /** Follows these groups and no others. */
   void follow(List<String> groups) {
-    running.forEach(
-        (group, mirror) -> {
-          if (!groups.contains(group)) {
-            mirror.close();
-            running.remove(group);
-          }
-        });
+    running.forEach((group, mirror) -> {
+      if (!groups.contains(group)) {
+        mirror.close();
+        running.remove(group);
+      }
+    });
     for (String group : groups) {
       if (!running.containsKey(group)) {
         Mirror mirror = new Mirror(group, others, newRing.apply(running::size), thread);

@@ -247,10 +247,9 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       return replica
           .get()
           .queryMoment(query)
-          .thenApply(
-              found ->
-                  new Placed(
-                      found.result(), ChangePosition.behind(found.revision()), found.slotEpoch()));
+          .thenApply(found ->
+              new Placed(
+                  found.result(), ChangePosition.behind(found.revision()), found.slotEpoch()));
     } catch (GroupUnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -276,19 +275,18 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     }
     return others
         .ask(new ChangeRequest.Read(group, from, filter, 0), reply -> passes(reply, from))
-        .thenCompose(
-            reply -> {
-              if (reply instanceof ChangeReply.TooOld && isOrigin(group, from)) {
-                return CompletableFuture.completedFuture(true);
-              }
-              if (!passes(reply, from)) {
-                throw unavailable(group, from);
-              }
-              ChangeReply.Page page = (ChangeReply.Page) reply;
-              return page.changes().before(until).encoded().isEmpty()
-                  ? hasChanged(group, filter, page.next(), until)
-                  : CompletableFuture.completedFuture(true);
-            });
+        .thenCompose(reply -> {
+          if (reply instanceof ChangeReply.TooOld && isOrigin(group, from)) {
+            return CompletableFuture.completedFuture(true);
+          }
+          if (!passes(reply, from)) {
+            throw unavailable(group, from);
+          }
+          ChangeReply.Page page = (ChangeReply.Page) reply;
+          return page.changes().before(until).encoded().isEmpty()
+              ? hasChanged(group, filter, page.next(), until)
+              : CompletableFuture.completedFuture(true);
+        });
   }
 
   /** The local ring's reply to {@code read} if it has news, else that of the other nodes. */
@@ -349,11 +347,9 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     }
     Optional<ChangeRing> ring = ring(group).filter(here -> !isFarBehind(here, from));
     Optional<ChangeScan> walk =
-        ring.flatMap(
-            here ->
-                here.walk(
-                    subscription.skip(group, from, waker.noted(group, here)),
-                    subscription.filter()));
+        ring.flatMap(here ->
+            here.walk(
+                subscription.skip(group, from, waker.noted(group, here)), subscription.filter()));
     if (walk.isPresent()) {
       return CompletableFuture.completedFuture(take(subscription, group, walk.get(), bytesMax));
     }

@@ -72,11 +72,10 @@ final class Refill {
             Refill::hasAll)
         .thenApply(
             reply -> reply instanceof ChangeReply.TooOld old ? old.begin() : ChangePosition.FIRST)
-        .thenCompose(
-            oldest ->
-                oldest.compareTo(end) < 0
-                    ? fetch(group, ring.older(oldest), end).thenApply(ring::prepend)
-                    : CompletableFuture.completedFuture(false))
+        .thenCompose(oldest ->
+            oldest.compareTo(end) < 0
+                ? fetch(group, ring.older(oldest), end).thenApply(ring::prepend)
+                : CompletableFuture.completedFuture(false))
         .whenComplete((done, failure) -> attempt.ended(failure == null));
   }
 
@@ -95,14 +94,13 @@ final class Refill {
         .ask(
             new ChangeRequest.Read(group, from, ChangeFilter.ALL, PAGE_BYTES),
             reply -> reply instanceof ChangeReply.Page page && page.next().compareTo(from) > 0)
-        .thenCompose(
-            reply -> {
-              if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
-                return CompletableFuture.failedFuture(new IllegalStateException("not there yet"));
-              }
-              ChangePosition next = page.next().compareTo(end) < 0 ? page.next() : end;
-              older.add(page.changes().before(end), next);
-              return fetch(group, older, end);
-            });
+        .thenCompose(reply -> {
+          if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
+            return CompletableFuture.failedFuture(new IllegalStateException("not there yet"));
+          }
+          ChangePosition next = page.next().compareTo(end) < 0 ? page.next() : end;
+          older.add(page.changes().before(end), next);
+          return fetch(group, older, end);
+        });
   }
 }

@@ -63,10 +63,8 @@ public record WatchedGroups(ClusterMap map) {
   public Optional<Origin> originOf(String group) {
     return map.sharding()
         .originOf(group)
-        .map(
-            split ->
-                new Origin(
-                    split.parent(), ChangePosition.behind(split.revision()), split.slotEpoch()));
+        .map(split ->
+            new Origin(split.parent(), ChangePosition.behind(split.revision()), split.slotEpoch()));
   }
 
   /** The groups that were split off {@code group}. */

@@ -27,13 +27,9 @@ class GroupCheckTest {
   void onlyAMajorityOfVotersDecides(String hashes, int voters, String node, Boolean agrees) {
     List<GroupCheck.ReplicaHash> replicas =
         IntStream.range(0, hashes.length())
-            .mapToObj(
-                i ->
-                    new GroupCheck.ReplicaHash(
-                        "" + i,
-                        Optional.of("" + hashes.charAt(i)).filter(h -> !h.equals("-")),
-                        0,
-                        ""))
+            .mapToObj(i ->
+                new GroupCheck.ReplicaHash(
+                    "" + i, Optional.of("" + hashes.charAt(i)).filter(h -> !h.equals("-")), 0, ""))
             .toList();
     List<String> voting = IntStream.range(0, voters).mapToObj(String::valueOf).toList();
     assertThat(new GroupCheck("g", 1, replicas).agreesWithMajority(node, voting))

@@ -98,17 +98,10 @@ class ReplicatedRestoreStoreTest {
 
   private static List<Bytes> members(int count) {
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                new ElementItem(
-                        ObjectType.SET,
-                        Bytes.utf8("{up}"),
-                        0,
-                        0,
-                        0,
-                        Bytes.utf8("m" + i),
-                        Bytes.EMPTY)
-                    .encode())
+        .mapToObj(i ->
+            new ElementItem(
+                    ObjectType.SET, Bytes.utf8("{up}"), 0, 0, 0, Bytes.utf8("m" + i), Bytes.EMPTY)
+                .encode())
         .toList();
   }
 

@@ -71,21 +71,18 @@ class CacheCodecTest {
 
   @Test
   void formatOneStaysByteForByte() {
-    COMMANDS.forEach(
-        (name, command) -> {
-          assertThat(CacheCommandCodec.encode(command)).as(name).isEqualTo(GOLDEN.get(name));
-          assertThat(CacheCommandCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(command);
-        });
-    QUERIES.forEach(
-        (name, query) -> {
-          assertThat(CacheQueryCodec.encode(query)).as(name).isEqualTo(GOLDEN.get(name));
-          assertThat(CacheQueryCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(query);
-        });
-    RESULTS.forEach(
-        (name, result) -> {
-          assertThat(CacheResultCodec.encode(result)).as(name).isEqualTo(GOLDEN.get(name));
-          assertThat(CacheResultCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(result);
-        });
+    COMMANDS.forEach((name, command) -> {
+      assertThat(CacheCommandCodec.encode(command)).as(name).isEqualTo(GOLDEN.get(name));
+      assertThat(CacheCommandCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(command);
+    });
+    QUERIES.forEach((name, query) -> {
+      assertThat(CacheQueryCodec.encode(query)).as(name).isEqualTo(GOLDEN.get(name));
+      assertThat(CacheQueryCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(query);
+    });
+    RESULTS.forEach((name, result) -> {
+      assertThat(CacheResultCodec.encode(result)).as(name).isEqualTo(GOLDEN.get(name));
+      assertThat(CacheResultCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(result);
+    });
   }
 
   @Test

@@ -158,13 +158,12 @@ class RecoverClusterTest {
     return new Formation(
         2,
         Formations.of(5, 2).members().stream()
-            .map(
-                node ->
-                    new Formation.Member(
-                        node.name(),
-                        new NodeAddress(node.name() + ".example", 8082),
-                        new NodeAddress(node.name() + ".example", 9082),
-                        Formations.incarnation(200)))
+            .map(node ->
+                new Formation.Member(
+                    node.name(),
+                    new NodeAddress(node.name() + ".example", 8082),
+                    new NodeAddress(node.name() + ".example", 9082),
+                    Formations.incarnation(200)))
             .toList());
   }
 

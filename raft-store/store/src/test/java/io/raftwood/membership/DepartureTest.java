@@ -118,18 +118,17 @@ class DepartureTest {
   private static ClusterMap leaving() {
     List<NodeRecord> nodes =
         BEFORE.nodes().stream()
-            .map(
-                node ->
-                    node.name().equals("n4")
-                        ? new NodeRecord(
-                            node.name(),
-                            node.http(),
-                            node.raft(),
-                            node.incarnation(),
-                            0,
-                            0,
-                            MemberState.LEAVING)
-                        : node)
+            .map(node ->
+                node.name().equals("n4")
+                    ? new NodeRecord(
+                        node.name(),
+                        node.http(),
+                        node.raft(),
+                        node.incarnation(),
+                        0,
+                        0,
+                        MemberState.LEAVING)
+                    : node)
             .toList();
     List<GroupRecord> groups = BEFORE.groups();
     return new ClusterMap(BEFORE.clusterId(), 2, nodes, groups, BEFORE.cache());

@@ -88,16 +88,15 @@ public final class VirtualNetwork {
     }
     service
         .serve(request)
-        .whenComplete(
-            (bytes, failure) -> {
-              if (failure != null) {
-                reply.completeExceptionally(new PeerException(failure.getMessage(), true));
-              } else if (back.isZero()) {
-                reply.complete(bytes);
-              } else if (!lost()) {
-                after(back, () -> reply.complete(bytes));
-              }
-            });
+        .whenComplete((bytes, failure) -> {
+          if (failure != null) {
+            reply.completeExceptionally(new PeerException(failure.getMessage(), true));
+          } else if (back.isZero()) {
+            reply.complete(bytes);
+          } else if (!lost()) {
+            after(back, () -> reply.complete(bytes));
+          }
+        });
   }
 
   private boolean lost() {

@@ -58,15 +58,14 @@ class ByteBudgetTest {
     for (int i = 0; i < 4; i++) {
       int bytes = 20 + i * 15;
       threads.add(
-          new Thread(
-              () -> {
-                for (int round = 0; round < 20_000; round++) {
-                  if (large ? budget.tryAcquireLarge(bytes) : budget.tryAcquire(bytes)) {
-                    excess.accumulateAndGet(budget.used() - 100, Math::max);
-                    budget.release(bytes);
-                  }
-                }
-              }));
+          new Thread(() -> {
+            for (int round = 0; round < 20_000; round++) {
+              if (large ? budget.tryAcquireLarge(bytes) : budget.tryAcquire(bytes)) {
+                excess.accumulateAndGet(budget.used() - 100, Math::max);
+                budget.release(bytes);
+              }
+            }
+          }));
     }
     threads.forEach(Thread::start);
     for (Thread thread : threads) {

@@ -146,13 +146,12 @@ class WorkingMemoryTest {
   private int grow(AtomicInteger heavy) {
     MemoryMeter meter = MemoryMeter.waiting(memory.grant(APPLY));
     try {
-      return meter.run(
-          () -> {
-            IntStream.range(0, 100).forEach(i -> MemoryMeter.useValue(530_000));
-            int together = heavy.incrementAndGet();
-            heavy.decrementAndGet();
-            return together;
-          });
+      return meter.run(() -> {
+        IntStream.range(0, 100).forEach(i -> MemoryMeter.useValue(530_000));
+        int together = heavy.incrementAndGet();
+        heavy.decrementAndGet();
+        return together;
+      });
     } finally {
       meter.release();
     }

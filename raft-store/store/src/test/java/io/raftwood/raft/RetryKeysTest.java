@@ -33,11 +33,10 @@ class RetryKeysTest {
   private Optional<RetryKey> lend(CompletableFuture<Void> outcome) {
     List<Optional<Bytes>> given = new ArrayList<>();
     var unused =
-        keys.lend(
-            key -> {
-              given.add(key);
-              return outcome;
-            });
+        keys.lend(key -> {
+          given.add(key);
+          return outcome;
+        });
     return RetryKey.of(given.get(0));
   }
 }

@@ -77,12 +77,11 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
         .apply(request)
         .copy()
         .orTimeout(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    failure.getCause() instanceof PeerException
-                        ? failure.getCause()
-                        : new PeerException("no answer in time", true)));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                failure.getCause() instanceof PeerException
+                    ? failure.getCause()
+                    : new PeerException("no answer in time", true)));
   }
 
   @Override

@@ -176,10 +176,9 @@ class RequestRouterTest {
     assertThat(writeWithKey(PATIENCE).join().appliedIndex()).isEqualTo(9);
     assertThat(network.asked).containsExactly("node1", "node2");
     assertThat(network.requests)
-        .allSatisfy(
-            request ->
-                assertThat(((ForwardRequest.Write) request).command().idempotencyKey())
-                    .contains(Bytes.utf8("once")));
+        .allSatisfy(request ->
+            assertThat(((ForwardRequest.Write) request).command().idempotencyKey())
+                .contains(Bytes.utf8("once")));
   }
 
   @Test

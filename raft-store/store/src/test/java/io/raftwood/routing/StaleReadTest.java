@@ -148,10 +148,9 @@ class StaleReadTest {
                     .orTimeout(
                         Math.max(1, replica.deadlines.get(0).remainingMillis()),
                         TimeUnit.MILLISECONDS)
-                    .exceptionallyCompose(
-                        late ->
-                            CompletableFuture.failedFuture(
-                                new GroupUnavailableException("no read index")));
+                    .exceptionallyCompose(late ->
+                        CompletableFuture.failedFuture(
+                            new GroupUnavailableException("no read index")));
     assertThat(read(ReadConsistency.LEASE, true, PATIENCE).orTimeout(10, TimeUnit.SECONDS).join())
         .isEqualTo(new Replicated<>(FakeGroup.RESULT, 7, true));
   }

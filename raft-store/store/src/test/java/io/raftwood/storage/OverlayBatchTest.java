@@ -127,9 +127,8 @@ class OverlayBatchTest {
     batch.put(Bytes.of(3), Bytes.of(2));
     batch.put(Bytes.of(1), Bytes.of(9));
     List<String> changes = new ArrayList<>();
-    batch.forEach(
-        (key, value) ->
-            changes.add(value.map(present -> Models.entry(key, present)).orElse("-" + key)));
+    batch.forEach((key, value) ->
+        changes.add(value.map(present -> Models.entry(key, present)).orElse("-" + key)));
 
     assertThat(changes).containsExactly("03=02", "-02", "01=09");
     assertThat(batch.changes()).isEqualTo(3);

@@ -46,12 +46,11 @@ class ReadAheadTest {
   private static ReadAhead.Probe rows(int count) {
     return unused ->
         IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    view -> {
-                      view.get(key(i));
-                      return Stream.empty();
-                    });
+            .mapToObj(i ->
+                view -> {
+                  view.get(key(i));
+                  return Stream.empty();
+                });
   }
 
   @AfterEach

@@ -139,10 +139,9 @@ final class DatabasesCommand implements Callable<Integer> {
         bytes,
         policy
             .flatMap(EvictionPolicy::of)
-            .orElseThrow(
-                () ->
-                    CommandFailedException.usage(
-                        "give --policy noeviction, allkeys-lru or volatile-lru")));
+            .orElseThrow(() ->
+                CommandFailedException.usage(
+                    "give --policy noeviction, allkeys-lru or volatile-lru")));
   }
 
   @Command(

@@ -21,25 +21,20 @@ final class GroupedNodeValues {
 
   void add(String node, Map<String, String> values) {
     nodes++;
-    values.forEach(
-        (key, value) ->
-            nodesByValue
-                .computeIfAbsent(key, unknown -> new LinkedHashMap<>())
-                .computeIfAbsent(value, unknown -> new ArrayList<>())
-                .add(node));
+    values.forEach((key, value) ->
+        nodesByValue
+            .computeIfAbsent(key, unknown -> new LinkedHashMap<>())
+            .computeIfAbsent(value, unknown -> new ArrayList<>())
+            .add(node));
   }
 
   /** A row for each key and distinct value, with the nodes that report it. */
   TextTable table(String keyTitle, String valueTitle) {
     TextTable table = new TextTable(keyTitle, valueTitle, "NODES");
-    nodesByValue.forEach(
-        (key, values) ->
-            values.forEach(
-                (value, names) ->
-                    table.add(
-                        key,
-                        value,
-                        complete && names.size() == nodes ? ALL : String.join(",", names))));
+    nodesByValue.forEach((key, values) ->
+        values.forEach((value, names) ->
+            table.add(
+                key, value, complete && names.size() == nodes ? ALL : String.join(",", names))));
     return table;
   }
 }

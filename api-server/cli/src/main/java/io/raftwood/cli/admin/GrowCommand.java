@@ -82,11 +82,9 @@ final class GrowCommand implements Callable<Integer> {
         calls
             .sendToEach(options.endpoints(), ApiRequest.of("GET", "/admin/backup/history"))
             .stream()
-            .anyMatch(
-                response ->
-                    ResponseBody.read(response.text(), BackupHistoryResponse.class)
-                            .retentionMillis()
-                        > 0);
+            .anyMatch(response ->
+                ResponseBody.read(response.text(), BackupHistoryResponse.class).retentionMillis()
+                    > 0);
     if (kept) {
       PrintWriter err = spec.commandLine().getErr();
       err.println(

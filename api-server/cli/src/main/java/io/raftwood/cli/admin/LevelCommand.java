@@ -131,10 +131,9 @@ final class LevelCommand implements Callable<Integer> {
   /** The progress of the migration of existing records that follows a raise. */
   private static List<String> moves(Map<String, Double> moves) {
     return moves.keySet().stream()
-        .map(
-            group ->
-                "%s: %.0f%% of the records have been migrated to key order"
-                    .formatted(group, 100 * moves.get(group)))
+        .map(group ->
+            "%s: %.0f%% of the records have been migrated to key order"
+                .formatted(group, 100 * moves.get(group)))
         .toList();
   }
 }

@@ -52,13 +52,12 @@ final class NodeFanOut {
             name -> () -> client.send(addresses.get(name), request, options.timeout()));
     Map<String, String> responses = new LinkedHashMap<>();
     List<String> failures = new ArrayList<>();
-    addresses.forEach(
-        (name, address) ->
-            all.get(name)
-                .response()
-                .ifPresentOrElse(
-                    response -> sort(name, response, responses, failures),
-                    () -> failures.add(name + " (" + address + ") does not respond")));
+    addresses.forEach((name, address) ->
+        all.get(name)
+            .response()
+            .ifPresentOrElse(
+                response -> sort(name, response, responses, failures),
+                () -> failures.add(name + " (" + address + ") does not respond")));
     if (responses.isEmpty()) {
       // A node without a response may have executed the request.
       boolean refused = all.values().stream().allMatch(one -> one.response().isPresent());

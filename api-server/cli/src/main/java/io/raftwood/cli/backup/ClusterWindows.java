@@ -41,15 +41,14 @@ record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) 
     ClusterWindows found = new ClusterWindows(new TreeMap<>(), new TreeSet<>());
     cluster
         .addresses()
-        .forEach(
-            (node, endpoint) -> {
-              ApiResponse response = responses.get(endpoint);
-              if (response != null && response.ok()) {
-                found.nodes.put(node, JSON.parseObject(response.text(), HistoryViews.Kept.class));
-              } else {
-                found.silent.add(node);
-              }
-            });
+        .forEach((node, endpoint) -> {
+          ApiResponse response = responses.get(endpoint);
+          if (response != null && response.ok()) {
+            found.nodes.put(node, JSON.parseObject(response.text(), HistoryViews.Kept.class));
+          } else {
+            found.silent.add(node);
+          }
+        });
     if (found.nodes.isEmpty()) {
       // Fails with the nodes' own reason, such as a missing role.
       session.send(request);
@@ -78,13 +77,10 @@ record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) 
         Stream.concat(group.hosts().stream(), nodes.keySet().stream())
             .distinct()
             .filter(nodes::containsKey)
-            .filter(
-                node ->
-                    on(node, group.name()).stream()
-                        .anyMatch(
-                            window ->
-                                window.admits(target)
-                                    && (!future || target.millis() <= window.toMillis())))
+            .filter(node ->
+                on(node, group.name()).stream()
+                    .anyMatch(window ->
+                        window.admits(target) && (!future || target.millis() <= window.toMillis())))
             .toList();
     if (holders.isEmpty()) {
       throw refusal(
@@ -116,10 +112,9 @@ record ClusterWindows(Map<String, HistoryViews.Kept> nodes, Set<String> silent) 
     return all.isEmpty()
         ? "is empty"
         : all.stream()
-            .map(
-                window ->
-                    "from %s to %s (indexes %s to %s)"
-                        .formatted(from(window), to(window), window.fromIndex(), window.toIndex()))
+            .map(window ->
+                "from %s to %s (indexes %s to %s)"
+                    .formatted(from(window), to(window), window.fromIndex(), window.toIndex()))
             .collect(Collectors.joining(", and ", "reaches ", ""));
   }
 

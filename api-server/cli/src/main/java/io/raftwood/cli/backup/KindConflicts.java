@@ -58,11 +58,9 @@ final class KindConflicts {
 
   private static String describe(Map<RecordKind, Long> counts) {
     return counts.entrySet().stream()
-        .map(
-            kind ->
-                Plural.of(
-                    kind.getValue(),
-                    kind.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ')))
+        .map(kind ->
+            Plural.of(
+                kind.getValue(), kind.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ')))
         .collect(Collectors.joining(" and "));
   }
 

@@ -89,9 +89,8 @@ record SavedSettings(CommandSession session) {
   private List<JSONObject> limits() {
     return read("/admin/databases", DatabasesResponse.class).databases().stream()
         .filter(one -> one.limit() > 0)
-        .map(
-            one ->
-                JSONObject.of(DATABASE, one.database(), LIMIT, one.limit(), POLICY, one.policy()))
+        .map(one ->
+            JSONObject.of(DATABASE, one.database(), LIMIT, one.limit(), POLICY, one.policy()))
         .toList();
   }
 

@@ -14,20 +14,19 @@ public final class AuthFailures {
   static Optional<CommandFailedException> refusal(
       ApiRequest request, ApiResponse reply, boolean named) {
     return advice(reply.error(), named)
-        .map(
-            text ->
-                new CommandFailedException(
-                    ExitCode.FAILED,
-                    reply.error(),
-                    request.target().text()
-                        + ": "
-                        + reply.endpoint()
-                        + " returned HTTP "
-                        + reply.status()
-                        + " "
-                        + reply.error()
-                        + ": "
-                        + text));
+        .map(text ->
+            new CommandFailedException(
+                ExitCode.FAILED,
+                reply.error(),
+                request.target().text()
+                    + ": "
+                    + reply.endpoint()
+                    + " returned HTTP "
+                    + reply.status()
+                    + " "
+                    + reply.error()
+                    + ": "
+                    + text));
   }
 
   /**

@@ -96,10 +96,9 @@ public final class CredentialOptions {
       return firstLine("--password-file", passwordFile.get());
     }
     return password()
-        .orElseThrow(
-            () ->
-                CommandFailedException.usage(
-                    "--user " + name + ": no password: give --password-file or set " + VARIABLE));
+        .orElseThrow(() ->
+            CommandFailedException.usage(
+                "--user " + name + ": no password: give --password-file or set " + VARIABLE));
   }
 
   private Optional<String> password() {
@@ -116,10 +115,8 @@ public final class CredentialOptions {
       return lines
           .next()
           .filter(line -> !line.isEmpty())
-          .orElseThrow(
-              () ->
-                  CommandFailedException.usage(
-                      option + ": the first line of " + file + " is empty"));
+          .orElseThrow(() ->
+              CommandFailedException.usage(option + ": the first line of " + file + " is empty"));
     } catch (UnreadableTextException e) {
       throw CommandFailedException.usage(option + ": " + e.getMessage());
     }

@@ -48,9 +48,8 @@ public final class NodeEndpoints {
         Set.copyOf(hosts).size() == hosts.size() && hosts.stream().noneMatch(Endpoint::isLoopback);
     Map<String, String> known = hostsTell ? Map.of() : identify.apply(encrypted);
     Map<String, String> urls = new LinkedHashMap<>();
-    addresses.forEach(
-        (name, address) ->
-            urls.put(name, known.getOrDefault(name, guess(address, encrypted, known))));
+    addresses.forEach((name, address) ->
+        urls.put(name, known.getOrDefault(name, guess(address, encrypted, known))));
     if (Set.copyOf(urls.values()).size() < urls.size()) {
       throw CommandFailedException.usage(
           "--endpoints: several nodes are on one host; name the https:// endpoint of each, or run"

@@ -78,21 +78,19 @@ public final class ParallelRequests<A> {
     CompletableFuture<A> future = new CompletableFuture<>();
     future
         .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (response, failure) ->
-                arrived.add(
-                    new Result<>(
-                        endpoint,
-                        Optional.ofNullable(response),
-                        Optional.ofNullable(failure).map(cause -> reason(cause, limit)))));
-    THREADS.execute(
-        () -> {
-          try {
-            future.complete(question.ask());
-          } catch (IOException | RuntimeException e) {
-            future.completeExceptionally(e);
-          }
-        });
+        .whenComplete((response, failure) ->
+            arrived.add(
+                new Result<>(
+                    endpoint,
+                    Optional.ofNullable(response),
+                    Optional.ofNullable(failure).map(cause -> reason(cause, limit)))));
+    THREADS.execute(() -> {
+      try {
+        future.complete(question.ask());
+      } catch (IOException | RuntimeException e) {
+        future.completeExceptionally(e);
+      }
+    });
   }
 
   private static IOException reason(Throwable cause, Duration limit) {

@@ -41,11 +41,10 @@ final class UnavailableMessage {
         request.target().text() + ": the write may have taken effect, or may still:" + reasons,
         request
                 .idempotencyKey()
-                .map(
-                    key ->
-                        "retry within ten minutes with --idempotency-key "
-                            + key
-                            + " to apply it exactly once, or ")
+                .map(key ->
+                    "retry within ten minutes with --idempotency-key "
+                        + key
+                        + " to apply it exactly once, or ")
                 .orElse("")
             + "check with '"
             + request.target().reading()

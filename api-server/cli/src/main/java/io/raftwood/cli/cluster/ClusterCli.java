@@ -122,12 +122,11 @@ public final class ClusterCli extends CommandGroup {
       @Mixin IssueOptions options,
       @Option(names = "--force", description = "Overwrite an existing cluster's files.")
           boolean force) {
-    return run(
-        () -> {
-          NewCluster cluster =
-              NewCluster.plan(name, nodes, settings.dataGroups, settings.redisPort, client);
-          return cluster.write(new ClusterFiles(directory), options.days, force);
-        });
+    return run(() -> {
+      NewCluster cluster =
+          NewCluster.plan(name, nodes, settings.dataGroups, settings.redisPort, client);
+      return cluster.write(new ClusterFiles(directory), options.days, force);
+    });
   }
 
   @Command(
@@ -152,12 +151,11 @@ public final class ClusterCli extends CommandGroup {
       throw new ParameterException(
           spec.commandLine(), "--client cannot be combined with node names");
     }
-    return run(
-        () -> {
-          ClusterFiles files = new ClusterFiles(directory);
-          Renewal renewal = new Renewal(files, authority.directory, options.days);
-          return client ? renewal.client() : renewal.nodes(nodes == null ? files.nodes() : nodes);
-        });
+    return run(() -> {
+      ClusterFiles files = new ClusterFiles(directory);
+      Renewal renewal = new Renewal(files, authority.directory, options.days);
+      return client ? renewal.client() : renewal.nodes(nodes == null ? files.nodes() : nodes);
+    });
   }
 
   @Command(
@@ -175,11 +173,10 @@ public final class ClusterCli extends CommandGroup {
       @Mixin AuthorityOptions authority,
       @Option(names = "--force", description = "Overwrite the files of a node with this name.")
           boolean force) {
-    return run(
-        () -> {
-          ClusterFiles files = new ClusterFiles(directory);
-          return new AddedNode(files, authority.directory).write(node, options.days, force);
-        });
+    return run(() -> {
+      ClusterFiles files = new ClusterFiles(directory);
+      return new AddedNode(files, authority.directory).write(node, options.days, force);
+    });
   }
 
   @Command(

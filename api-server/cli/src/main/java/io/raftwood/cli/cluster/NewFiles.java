@@ -80,17 +80,16 @@ final class NewFiles {
    * @throws CommandFailedException when one cannot be written
    */
   void write() {
-    contents.forEach(
-        (file, content) -> {
-          try {
-            if (kept.contains(file)) {
-              keep(file);
-            }
-            write(file, content);
-          } catch (IOException e) {
-            throw failed(file, e);
-          }
-        });
+    contents.forEach((file, content) -> {
+      try {
+        if (kept.contains(file)) {
+          keep(file);
+        }
+        write(file, content);
+      } catch (IOException e) {
+        throw failed(file, e);
+      }
+    });
   }
 
   /** The backup inherits the file's permissions, so a key stays private. */

@@ -215,9 +215,8 @@ record DevCluster(List<DevNode> nodes, int groups) {
     }
     StringBuilder yaml =
         new StringBuilder("# Written by 'raftwood dev', and overwritten at its next start.\n");
-    values.forEach(
-        (key, value) ->
-            yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));
+    values.forEach((key, value) ->
+        yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));
     return yaml.toString();
   }
 

@@ -306,13 +306,12 @@ public final class DevCommand implements Runnable {
 
   private DevCluster existing() {
     return DevCluster.open(dir())
-        .orElseThrow(
-            () ->
-                new CommandFailedException(
-                    ExitCode.FAILED,
-                    "no cluster in "
-                        + dir()
-                        + "; 'raftwood dev' creates one, --data selects another directory"));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                ExitCode.FAILED,
+                "no cluster in "
+                    + dir()
+                    + "; 'raftwood dev' creates one, --data selects another directory"));
   }
 
   private DevNode node(DevCluster cluster, String which) {
@@ -321,15 +320,14 @@ public final class DevCommand implements Runnable {
     }
     return cluster
         .find(which)
-        .orElseThrow(
-            () ->
-                CommandFailedException.usage(
-                    "no node '"
-                        + which
-                        + "'; allowed: "
-                        + cluster.nodes().stream()
-                            .map(DevNode::name)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            CommandFailedException.usage(
+                "no node '"
+                    + which
+                    + "'; allowed: "
+                    + cluster.nodes().stream()
+                        .map(DevNode::name)
+                        .collect(Collectors.joining(", "))));
   }
 
   /** Reports nodes that exit or restart, and returns when none is running. */

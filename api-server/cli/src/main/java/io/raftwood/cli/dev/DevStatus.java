@@ -89,10 +89,8 @@ record DevStatus(List<DevNode> nodes, NodeClient client) {
     return report(node).stream()
         .flatMap(report -> report.status().response().replicas().stream())
         .filter(replica -> replica.node().equals(node.name()))
-        .anyMatch(
-            replica ->
-                replica.group().equals(FIRST_GROUP)
-                    && ClusterStatus.role(replica).equals("leader"));
+        .anyMatch(replica ->
+            replica.group().equals(FIRST_GROUP) && ClusterStatus.role(replica).equals("leader"));
   }
 
   private Optional<StatusReport> report(DevNode node) {

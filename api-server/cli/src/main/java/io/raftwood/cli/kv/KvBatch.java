@@ -154,11 +154,10 @@ final class KvBatch implements Callable<Integer> {
         .body()
         .toUtf8()
         .lines()
-        .forEach(
-            response -> {
-              failed += DONE.matcher(response).matches() ? 0 : 1;
-              session.line(response);
-            });
+        .forEach(response -> {
+          failed += DONE.matcher(response).matches() ? 0 : 1;
+          session.line(response);
+        });
     session.end();
     sent += numbers.size();
     done = numbers.get(numbers.size() - 1);

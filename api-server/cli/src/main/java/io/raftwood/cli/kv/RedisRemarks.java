@@ -61,23 +61,21 @@ record RedisRemarks(KvSession session) {
           }
           return false;
         };
-    quietly(
-        () -> {
-          keys().scan(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT, false, remark);
-          return Optional.empty();
-        });
+    quietly(() -> {
+      keys().scan(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT, false, remark);
+      return Optional.empty();
+    });
   }
 
   /** Warns of the objects that a deletion by prefix has left. */
   void notDeleted(Bytes prefix) {
     quietly(() -> Optional.of(keys().count(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT)))
         .filter(count -> count > 0)
-        .ifPresent(
-            count ->
-                session.warn(
-                    "raftwood: left "
-                        + Plural.of(count, "Redis object")
-                        + " with this prefix; --objects deletes those too"));
+        .ifPresent(count ->
+            session.warn(
+                "raftwood: left "
+                    + Plural.of(count, "Redis object")
+                    + " with this prefix; --objects deletes those too"));
   }
 
   private RedisKeys keys() {

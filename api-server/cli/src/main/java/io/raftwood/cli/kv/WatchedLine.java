@@ -65,10 +65,9 @@ record WatchedLine(
         Optional.ofNullable(object.getString("why"))
             .or(() -> Optional.ofNullable(object.getString("reason"))),
         Optional.ofNullable(object.getString("event"))
-            .map(
-                name ->
-                    new Event(
-                        name, String.valueOf(object.getString("type")), object.getLongValue("db"))),
+            .map(name ->
+                new Event(
+                    name, String.valueOf(object.getString("type")), object.getLongValue("db"))),
         object.getBooleanValue("more"),
         Optional.ofNullable(object.getString("cursor")));
   }

@@ -239,10 +239,8 @@ public final class ExportCommand implements Callable<Integer> {
       }
       pace.passed(group, page.items().stream().mapToLong(Bytes::length).sum(), page.items().size());
       page.next()
-          .ifPresent(
-              after ->
-                  out.reached(
-                      cluster, new ExportFile.ResumePoint(group, family, after, lines.tree())));
+          .ifPresent(after ->
+              out.reached(cluster, new ExportFile.ResumePoint(group, family, after, lines.tree())));
     }
   }
 }

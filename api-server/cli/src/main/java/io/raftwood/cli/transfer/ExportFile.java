@@ -163,11 +163,10 @@ final class ExportFile implements AutoCloseable {
     reached.put("group", place.group);
     reached.put("family", place.family);
     reached.put("after", place.after.toHex());
-    place.tree.ifPresent(
-        tree -> {
-          reached.put("tree", tree.getKey());
-          reached.put("treeName", tree.getValue().toHex());
-        });
+    place.tree.ifPresent(tree -> {
+      reached.put("tree", tree.getKey());
+      reached.put("treeName", tree.getValue().toHex());
+    });
     reached.put("bytes", bytes);
     reached.put("lines", lines);
     target.get().state.save(reached);

@@ -84,17 +84,16 @@ class AdminFailoverTest {
 
   /** A live node that fails each {@code POST} with {@code error}, unless that is empty. */
   private String node(String error) throws IOException {
-    return serve(
-        exchange -> {
-          if (!exchange.getRequestMethod().equals("POST") || error.isEmpty()) {
-            exchange.sendResponseHeaders(200, 2);
-            exchange.getResponseBody().write(new byte[] {'{', '}'});
-          } else if (!error.equals(LOST)) {
-            exchange.getResponseHeaders().set("Error", error);
-            exchange.sendResponseHeaders(503, -1);
-          }
-          exchange.close();
-        });
+    return serve(exchange -> {
+      if (!exchange.getRequestMethod().equals("POST") || error.isEmpty()) {
+        exchange.sendResponseHeaders(200, 2);
+        exchange.getResponseBody().write(new byte[] {'{', '}'});
+      } else if (!error.equals(LOST)) {
+        exchange.getResponseHeaders().set("Error", error);
+        exchange.sendResponseHeaders(503, -1);
+      }
+      exchange.close();
+    });
   }
 
   private String serve(HttpHandler handler) throws IOException {

@@ -22,7 +22,8 @@ class TimeCommandTest {
   private static final String LAGGING =
       """
       [{"group":"data-0","lagMillis":90061000,"ending":12,"endingExact":true},
-       {"group":"data-1","lagMillis":20,"ending":30000,"endingExact":false}]""";
+       {"group":"data-1","lagMillis":20,"ending":30000,"endingExact":false}]\
+      """;
   private static final String SILENT = "[{\"group\":\"data-0\",\"failure\":\"no leader\"}]";
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -66,7 +67,8 @@ class TimeCommandTest {
     look =
         """
         [{"group":"data-0","lagMillis":0,"leadMillis":28790000,"ending":0,"endingExact":true},
-         {"group":"data-1","lagMillis":0,"ending":0,"endingExact":true}]""";
+         {"group":"data-1","lagMillis":0,"ending":0,"endingExact":true}]\
+        """;
 
     assertThat(run().out().lines().map(line -> line.replaceAll(" +", " ")))
         .containsExactly("GROUP WOULD END LAG LEAD", "data-0 0 0s 7h59m50s", "data-1 0 0s -");

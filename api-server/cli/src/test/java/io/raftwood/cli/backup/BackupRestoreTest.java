@@ -76,15 +76,10 @@ class BackupRestoreTest {
   private static void part(BackupWriter writer, String group, RecordId... ids) throws IOException {
     List<Bytes> items =
         Stream.of(ids)
-            .map(
-                id ->
-                    new RecordItem(
-                            id,
-                            1,
-                            1,
-                            0,
-                            id.kind() == RecordKind.HASH_FIELD ? id.name() : Bytes.EMPTY)
-                        .encode())
+            .map(id ->
+                new RecordItem(
+                        id, 1, 1, 0, id.kind() == RecordKind.HASH_FIELD ? id.name() : Bytes.EMPTY)
+                    .encode())
             .toList();
     writer.page(ArchivePage.encodeItems(items), items.size());
     writer.endPart(group, 1);

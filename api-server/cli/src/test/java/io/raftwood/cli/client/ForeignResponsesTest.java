@@ -65,11 +65,10 @@ class ForeignResponsesTest {
   @Test
   void theResponseToAnotherRequestIsNotBelieved() throws IOException {
     String cache =
-        foreign(
-            exchange -> {
-              exchange.getResponseHeaders().set(ID, "earlier");
-              respond(exchange, 200, "old");
-            });
+        foreign(exchange -> {
+          exchange.getResponseHeaders().set(ID, "earlier");
+          respond(exchange, 200, "old");
+        });
 
     assertThat(run("kv get k", cache + "," + node("new")).out()).isEqualTo("new");
   }

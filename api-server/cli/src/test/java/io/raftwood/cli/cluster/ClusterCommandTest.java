@@ -79,10 +79,9 @@ class ClusterCommandTest {
     try (Stream<Path> files = Files.walk(made.resolve("c"))) {
       assertThat(files.filter(file -> file.toString().endsWith(".key") || Files.isDirectory(file)))
           .hasSize(10)
-          .allSatisfy(
-              file ->
-                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                      .endsWith("------"));
+          .allSatisfy(file ->
+              assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                  .endsWith("------"));
     }
   }
 

@@ -105,12 +105,8 @@ record OpenApiDocument(JSONObject root) {
       declared.putAll(at(part, "properties"));
     }
     JSONObject other = at(parts.get(0), "additionalProperties");
-    fields.forEach(
-        (name, field) ->
-            check(
-                where + "." + name,
-                field,
-                declared.containsKey(name) ? at(declared, name) : other));
+    fields.forEach((name, field) ->
+        check(where + "." + name, field, declared.containsKey(name) ? at(declared, name) : other));
   }
 
   private static String type(Object value) {

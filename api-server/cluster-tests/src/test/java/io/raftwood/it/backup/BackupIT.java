@@ -154,16 +154,15 @@ class BackupIT {
       Map<String, Long> all = new TreeMap<>();
       List<String> loaded = new ArrayList<>();
       try (Stream<String> lines = Files.lines(file)) {
-        lines.forEach(
-            line -> {
-              String kind = line.substring(0, line.indexOf(','));
-              count(all, kind, line);
-              if (line.contains(BackupLoad.MARK)) {
-                loaded.add(line);
-              } else {
-                count(still, kind, line);
-              }
-            });
+        lines.forEach(line -> {
+          String kind = line.substring(0, line.indexOf(','));
+          count(all, kind, line);
+          if (line.contains(BackupLoad.MARK)) {
+            loaded.add(line);
+          } else {
+            count(still, kind, line);
+          }
+        });
       }
       return new Exported(still, all, loaded);
     }

@@ -109,12 +109,11 @@ class BucketRecipeIT {
 
   private String listing() {
     return objects.keySet().stream()
-        .map(
-            name ->
-                name.endsWith("/")
-                    ? "<CommonPrefixes><Prefix>production/" + name + "</Prefix></CommonPrefixes>"
-                    : "<Contents><Key>production/%s</Key><Size>%s</Size><ETag>%s</ETag></Contents>"
-                        .formatted(name, objects.get(name).length(), ETAG))
+        .map(name ->
+            name.endsWith("/")
+                ? "<CommonPrefixes><Prefix>production/" + name + "</Prefix></CommonPrefixes>"
+                : "<Contents><Key>production/%s</Key><Size>%s</Size><ETag>%s</ETag></Contents>"
+                    .formatted(name, objects.get(name).length(), ETAG))
         .collect(
             Collectors.joining(
                 "", "<ListBucketResult><IsTruncated>false</IsTruncated>", "</ListBucketResult>"));

@@ -110,10 +110,9 @@ public class PointInTimeIT {
       awaitOpenWindows(cluster);
       takeBackups(writes);
       assertThat(windows())
-          .anyMatch(
-              row ->
-                  row.getString("node").equals(cluster.node(leader).name())
-                      && !row.getString("to").equals("now"));
+          .anyMatch(row ->
+              row.getString("node").equals(cluster.node(leader).name())
+                  && !row.getString("to").equals("now"));
     }
     cluster.awaitSettled();
     assertThat(taken).map(PointInTimeIT::parts).doesNotHaveDuplicates();

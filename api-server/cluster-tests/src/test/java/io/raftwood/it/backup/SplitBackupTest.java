@@ -125,11 +125,11 @@ class SplitBackupTest {
   private static String taggedLines() {
     String pair =
         """
-    {"kind":"key","key":"{user%1$d}:name","value":"v"}
-    {"kind":"element","type":"set","key":"{user%1$d}:roles","element":"m"}
-    {"kind":"key","db":11,"key":"pinned%1$d00","value":"v"}
-    {"kind":"element","db":11,"type":"set","key":"%1$d:pinned","element":"m"}
-    """;
+        {"kind":"key","key":"{user%1$d}:name","value":"v"}
+        {"kind":"element","type":"set","key":"{user%1$d}:roles","element":"m"}
+        {"kind":"key","db":11,"key":"pinned%1$d00","value":"v"}
+        {"kind":"element","db":11,"type":"set","key":"%1$d:pinned","element":"m"}
+        """;
     return IntStream.range(0, 50).mapToObj(pair::formatted).collect(Collectors.joining());
   }
 
@@ -143,12 +143,11 @@ class SplitBackupTest {
             .filter(line -> line.contains(BackupLoad.MARK))
             .map(JSON::parseObject)
             .filter(line -> turns.contains(line.getString("kind")))
-            .map(
-                line -> {
-                  String name = line.getString(line.containsKey("key") ? "key" : "member");
-                  return turns.size() * Integer.parseInt(name.replaceAll("\\D", ""))
-                      + turns.indexOf(line.getString("kind"));
-                })
+            .map(line -> {
+              String name = line.getString(line.containsKey("key") ? "key" : "member");
+              return turns.size() * Integer.parseInt(name.replaceAll("\\D", ""))
+                  + turns.indexOf(line.getString("kind"));
+            })
             .sorted()
             .toList();
     assertThat(writes)

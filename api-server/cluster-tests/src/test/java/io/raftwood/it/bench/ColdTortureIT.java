@@ -32,10 +32,8 @@ class ColdTortureIT {
     long first = Long.parseLong(TestSettings.text("torture-seed", "1"));
     return LongStream.range(first, first + SEEDS)
         .boxed()
-        .flatMap(
-            seed ->
-                Stream.of(
-                    Arguments.of(seed, Workloads.USUAL), Arguments.of(seed, Workloads.OF_REDIS)));
+        .flatMap(seed ->
+            Stream.of(Arguments.of(seed, Workloads.USUAL), Arguments.of(seed, Workloads.OF_REDIS)));
   }
 
   @ParameterizedTest

@@ -45,11 +45,10 @@ class LoadMixesTest {
     try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm(), directory)) {
       int port = cluster.node(0).http().getPort();
       assertThat(MIXES)
-          .allSatisfy(
-              mix ->
-                  assertThat(report(port, mix))
-                      .contains("\"errors\":{}")
-                      .doesNotContain("\"operations\":0,"));
+          .allSatisfy(mix ->
+              assertThat(report(port, mix))
+                  .contains("\"errors\":{}")
+                  .doesNotContain("\"operations\":0,"));
     }
   }
 

@@ -84,15 +84,14 @@ class ColdReadsTest {
   private void holdReads(DiskReads disk) {
     disk.assumeSlow();
     stopListening =
-        disk.listen(
-            (reads, nanos) -> {
-              String thread = Thread.currentThread().getName();
-              readers.add(thread);
-              if (thread.equals("disk-read")) {
-                held.incrementAndGet();
-                released.join();
-              }
-            });
+        disk.listen((reads, nanos) -> {
+          String thread = Thread.currentThread().getName();
+          readers.add(thread);
+          if (thread.equals("disk-read")) {
+            held.incrementAndGet();
+            released.join();
+          }
+        });
   }
 
   @AfterEach

@@ -69,7 +69,8 @@ class FlushCostTest {
         redis.call(unpack(writes[i % 10] or {'set', k, v}))
         if i % 7 == 0 then redis.call('expire', k, 86400) end
       end
-      return redis.status_reply('OK')""";
+      return redis.status_reply('OK')\
+      """;
 
   private final Random random = new Random(1);
   @TempDir Path directory;
@@ -106,15 +107,14 @@ class FlushCostTest {
   @MethodSource("databases")
   void moreKeysCostNoMoreRows(int database) {
     List<Cost> costs = new ArrayList<>();
-    onRocksDb(
-        (tablet, group) -> {
-          for (int keys = PER_CALL; keys <= KEYS; keys += PER_CALL) {
-            call(group, database, fill(keys, PER_CALL));
-            if (keys == FEWER_KEYS || keys == KEYS) {
-              costs.add(costOfFlush(tablet, database));
-            }
-          }
-        });
+    onRocksDb((tablet, group) -> {
+      for (int keys = PER_CALL; keys <= KEYS; keys += PER_CALL) {
+        call(group, database, fill(keys, PER_CALL));
+        if (keys == FEWER_KEYS || keys == KEYS) {
+          costs.add(costOfFlush(tablet, database));
+        }
+      }
+    });
 
     TestSettings.say(
         "flush", "database %d, %d and %d keys: %s".formatted(database, FEWER_KEYS, KEYS, costs));
@@ -165,22 +165,20 @@ class FlushCostTest {
 
   @Test
   void thousandsOfSmallFlushesDoNotSlowScans() {
-    onRocksDb(
-        (tablet, group) -> {
-          StorageWork work = new StorageWork(directory.resolve("counters"));
-          long[] passed = new long[20];
-          for (int round = 0; round < 2000; round++) {
-            call(group, 3, fill(10 * round, 10));
-            passed[round / 100] +=
-                work.of(
-                    () -> {
-                      call(group, 3, "KEYS", "*");
-                      call(group, 3, "FLUSHDB");
-                    });
-          }
-          TestSettings.say("flush", "rows passed in each 100 flushes: " + Arrays.toString(passed));
-          assertThat(passed[19]).isLessThan(2 * passed[0]);
-        });
+    onRocksDb((tablet, group) -> {
+      StorageWork work = new StorageWork(directory.resolve("counters"));
+      long[] passed = new long[20];
+      for (int round = 0; round < 2000; round++) {
+        call(group, 3, fill(10 * round, 10));
+        passed[round / 100] +=
+            work.of(() -> {
+              call(group, 3, "KEYS", "*");
+              call(group, 3, "FLUSHDB");
+            });
+      }
+      TestSettings.say("flush", "rows passed in each 100 flushes: " + Arrays.toString(passed));
+      assertThat(passed[19]).isLessThan(2 * passed[0]);
+    });
   }
 
   @ParameterizedTest

@@ -146,10 +146,9 @@ class IdempotencyKeysTest {
         int keys = round * KEYS_PER_ROUND;
         List<CompletableFuture<Void>> running =
             clients.stream()
-                .map(
-                    client ->
-                        CompletableFuture.runAsync(
-                            () -> client.run(keys), task -> new Thread(task).start()))
+                .map(client ->
+                    CompletableFuture.runAsync(
+                        () -> client.run(keys), task -> new Thread(task).start()))
                 .toList();
         changeLeader(round == ROUNDS - 1);
         running.forEach(CompletableFuture::join);
@@ -285,17 +284,15 @@ class IdempotencyKeysTest {
   private void checkEffects() {
     Map<String, Integer> successes = new HashMap<>();
     Map<String, Request> subjects = new HashMap<>();
-    responses.forEach(
-        (request, response) -> {
-          boolean fails = request.kind().counters().isEmpty();
-          boolean refused = response.contains("idempotency-key-reused");
-          assertThat(response)
-              .as("%s", request)
-              .matches(
-                  fails ? "409 call-refused:line 3: .*" : refused ? "(?s).*" : "(?s)200 ok .*");
-          successes.merge(request.subject(), fails || refused ? 0 : 1, Integer::sum);
-          subjects.put(request.subject(), request);
-        });
+    responses.forEach((request, response) -> {
+      boolean fails = request.kind().counters().isEmpty();
+      boolean refused = response.contains("idempotency-key-reused");
+      assertThat(response)
+          .as("%s", request)
+          .matches(fails ? "409 call-refused:line 3: .*" : refused ? "(?s).*" : "(?s)200 ok .*");
+      successes.merge(request.subject(), fails || refused ? 0 : 1, Integer::sum);
+      subjects.put(request.subject(), request);
+    });
     assertThat(successes.values()).contains(0, 1, 2);
     assertThat(responses.values()).anyMatch(one -> one.startsWith("422 idempotency-key-reused"));
     subjects.forEach((subject, request) -> checkCounters(request, successes.get(subject)));

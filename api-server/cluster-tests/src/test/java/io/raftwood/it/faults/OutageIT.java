@@ -53,10 +53,9 @@ class OutageIT {
       assertThat(get("/readyz?verbose")).contains("[!]time:data-0 ", "[!]time:cache-");
       assertThat(JSON.parseArray(get("/admin/time")).toList(JSONObject.class))
           .filteredOn(group -> !group.getString("group").equals("meta"))
-          .allSatisfy(
-              group ->
-                  assertThat(Duration.ofMillis(group.getLongValue("lagMillis")).toDays())
-                      .isEqualTo(39));
+          .allSatisfy(group ->
+              assertThat(Duration.ofMillis(group.getLongValue("lagMillis")).toDays())
+                  .isEqualTo(39));
 
       String endpoint = "127.0.0.1:" + cluster.node(0).http().getPort();
       CliRun step =

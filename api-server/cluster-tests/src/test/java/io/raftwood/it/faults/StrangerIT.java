@@ -41,10 +41,9 @@ class StrangerIT {
         assertThat(theirs.node(0).logLines())
             .anyMatch(line -> line.contains("refused requests from 127.0.0.1"));
         assertThat(ours.node(last).logLines())
-            .anyMatch(
-                line ->
-                    line.contains("node 'n1' counts as down")
-                        && line.contains("it is node 'n1' of cluster"));
+            .anyMatch(line ->
+                line.contains("node 'n1' counts as down")
+                    && line.contains("it is node 'n1' of cluster"));
         assertRecoveryIsPlanned();
       }
     }

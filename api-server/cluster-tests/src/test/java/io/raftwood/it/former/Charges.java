@@ -105,13 +105,12 @@ final class Charges {
   }
 
   private static long left(LongConsumer charge, BooleanSupplier isWithin) {
-    return largest(
-        amount -> {
-          charge.accept(amount);
-          boolean fits = isWithin.getAsBoolean();
-          charge.accept(-amount);
-          return fits;
-        });
+    return largest(amount -> {
+      charge.accept(amount);
+      boolean fits = isWithin.getAsBoolean();
+      charge.accept(-amount);
+      return fits;
+    });
   }
 
   private static long largest(LongPredicate fits) {

@@ -64,10 +64,9 @@ class FormerApplyTest {
 
     assertThat(compared).containsKey("LevelLimits.transactionWork");
     assertThat(FrozenConstants.CLASSES)
-        .allSatisfy(
-            name ->
-                assertThat(compared.keySet())
-                    .as(name)
-                    .anyMatch(key -> name.endsWith("." + key.substring(0, key.indexOf('.')))));
+        .allSatisfy(name ->
+            assertThat(compared.keySet())
+                .as(name)
+                .anyMatch(key -> name.endsWith("." + key.substring(0, key.indexOf('.')))));
   }
 }

@@ -214,11 +214,10 @@ class FormerDataIT {
     for (String line : Files.readAllLines(copy(commit + "/guard.txt"))) {
       String[] then = line.split(" +", 0);
       assertThat(table.lines().map(row -> row.split(" +", 0)))
-          .anySatisfy(
-              now -> {
-                assertThat(now).startsWith(then[0], then[1]);
-                assertThat(Long.parseLong(now[2])).isGreaterThanOrEqualTo(Long.parseLong(then[2]));
-              });
+          .anySatisfy(now -> {
+            assertThat(now).startsWith(then[0], then[1]);
+            assertThat(Long.parseLong(now[2])).isGreaterThanOrEqualTo(Long.parseLong(then[2]));
+          });
     }
   }
 

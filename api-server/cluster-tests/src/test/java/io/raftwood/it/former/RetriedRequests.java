@@ -82,14 +82,13 @@ final class RetriedRequests {
     for (int i = 0; i < sent; i++) {
       counters.put("atomic-" + i, 1);
     }
-    counters.forEach(
-        (key, count) -> {
-          String line = "{'call':'hget','tb':'retried','key':'" + key + "'}\n";
-          assertThat(send(0, new Request("get-" + key, "/batch", line)))
-              .contains("\"body\":\"" + count + "\"");
-          assertThat(send(0, new Request("delete-" + key, "/batch", line.replace("hget", "hdel"))))
-              .startsWith("200 {\"status\":200");
-        });
+    counters.forEach((key, count) -> {
+      String line = "{'call':'hget','tb':'retried','key':'" + key + "'}\n";
+      assertThat(send(0, new Request("get-" + key, "/batch", line)))
+          .contains("\"body\":\"" + count + "\"");
+      assertThat(send(0, new Request("delete-" + key, "/batch", line.replace("hget", "hdel"))))
+          .startsWith("200 {\"status\":200");
+    });
   }
 
   /** The status and body of the first definite response. */

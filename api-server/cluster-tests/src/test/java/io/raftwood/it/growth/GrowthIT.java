@@ -198,18 +198,16 @@ class GrowthIT {
         .boxed()
         .flatMap(node -> cluster.node(node).logLines().stream())
         .flatMap(line -> CLONING.matcher(line).results())
-        .forEach(
-            step ->
-                splits
-                    .computeIfAbsent(step.group(2), child -> new TreeSet<>())
-                    .add(Instant.parse(step.group(1))));
-    splits.forEach(
-        (child, steps) ->
-            say(
-                "the longest write while "
-                    + child
-                    + " split off: "
-                    + longest(load, steps.first(), steps.last())));
+        .forEach(step ->
+            splits
+                .computeIfAbsent(step.group(2), child -> new TreeSet<>())
+                .add(Instant.parse(step.group(1))));
+    splits.forEach((child, steps) ->
+        say(
+            "the longest write while "
+                + child
+                + " split off: "
+                + longest(load, steps.first(), steps.last())));
     say("the longest write of all: " + longest(load, start, Instant.now()));
   }
 

@@ -93,9 +93,8 @@ final class GrowthRecords {
   void write(Kind kind) throws IOException {
     for (int first = 0; first < ofEachKind; first += BATCH) {
       assertThat(send(0, kind, kind.write, first).lines())
-          .noneMatch(
-              line ->
-                  line.startsWith("-") || line.contains("\"error\"") || line.contains("\"fail\""));
+          .noneMatch(line ->
+              line.startsWith("-") || line.contains("\"error\"") || line.contains("\"fail\""));
     }
   }
 

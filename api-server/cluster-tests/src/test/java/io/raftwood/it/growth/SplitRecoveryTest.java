@@ -60,11 +60,9 @@ class SplitRecoveryTest {
         .run(
             "import -",
             IntStream.range(0, KEYS)
-                .mapToObj(
-                    at ->
-                        JSON.toJSONString(
-                                Map.of("kind", "key", "db", 3, "key", key(at), "value", "v"))
-                            + "\n")
+                .mapToObj(at ->
+                    JSON.toJSONString(Map.of("kind", "key", "db", 3, "key", key(at), "value", "v"))
+                        + "\n")
                 .collect(Collectors.joining()))
         .ok();
     putAll("old");
@@ -156,10 +154,9 @@ class SplitRecoveryTest {
   private static void assertPinned() {
     assertThat(JSON.parseObject(ask("/admin/databases")).getJSONArray("databases").getJSONObject(1))
         .containsEntry("slot", 600)
-        .satisfies(
-            database ->
-                assertThat(database.get("groups").toString())
-                    .startsWith("[{\"group\":\"data-1\",\"keys\":" + KEYS + ","));
+        .satisfies(database ->
+            assertThat(database.get("groups").toString())
+                .startsWith("[{\"group\":\"data-1\",\"keys\":" + KEYS + ","));
   }
 
   private static void stopAll() throws InterruptedException {

@@ -85,14 +85,13 @@ class HeavyGroupsIT {
   @TestFactory
   Stream<DynamicTest> noLoadEndsANode() {
     return Stream.of(TestSettings.text("heavy-groups", "2").split(",", -1))
-        .flatMap(
-            count ->
-                Stream.of(
-                    step(count, "start", () -> start(Integer.parseInt(count))),
-                    step(count, "each request alone", this::sendAlone),
-                    step(count, "all at once", this::sendAtOnce),
-                    step(count, "all nodes are killed", this::killAndStart),
-                    step(count, "a node catches up", this::catchUp)));
+        .flatMap(count ->
+            Stream.of(
+                step(count, "start", () -> start(Integer.parseInt(count))),
+                step(count, "each request alone", this::sendAlone),
+                step(count, "all at once", this::sendAtOnce),
+                step(count, "all nodes are killed", this::killAndStart),
+                step(count, "a node catches up", this::catchUp)));
   }
 
   private interface Step {
@@ -128,40 +127,35 @@ class HeavyGroupsIT {
   }
 
   private void sendAlone() {
-    heavy.forEach(
-        (name, probe) -> {
-          awaitApplied();
-          assertThat(cluster.ask(probe.apply(0), 1)).as(name).isEqualTo(Probe.OK);
-        });
+    heavy.forEach((name, probe) -> {
+      awaitApplied();
+      assertThat(cluster.ask(probe.apply(0), 1)).as(name).isEqualTo(Probe.OK);
+    });
   }
 
   private void sendAtOnce() {
     Map<String, List<CompletableFuture<String>>> sent = new TreeMap<>();
-    heavy.forEach(
-        (name, probe) ->
-            sent.put(
-                name,
-                IntStream.range(0, Math.max(groups, NODES))
-                    .mapToObj(i -> later(probe.apply(i % groups), (i + sent.size()) % NODES))
-                    .toList()));
+    heavy.forEach((name, probe) ->
+        sent.put(
+            name,
+            IntStream.range(0, Math.max(groups, NODES))
+                .mapToObj(i -> later(probe.apply(i % groups), (i + sent.size()) % NODES))
+                .toList()));
     // Together they are too much for a node's client memory. Alone at its node, each gets further.
     sent.put(
         "transaction again",
         IntStream.range(0, NODES)
-            .mapToObj(
-                node ->
-                    CompletableFuture.allOf(
-                            sent.get("transaction").toArray(CompletableFuture[]::new))
-                        .thenCompose(refused -> later(transaction(node % groups), node)))
+            .mapToObj(node ->
+                CompletableFuture.allOf(sent.get("transaction").toArray(CompletableFuture[]::new))
+                    .thenCompose(refused -> later(transaction(node % groups), node)))
             .toList());
-    sent.forEach(
-        (name, replies) -> {
-          Map<String, Integer> outcomes = new TreeMap<>();
-          replies.forEach(reply -> outcomes.merge(kind(reply.join()), 1, Integer::sum));
-          say(name + ": " + outcomes);
-          assertUnharmed();
-          assertThat(outcomes.keySet()).as(name).allMatch(HeavyGroupsIT::isRight);
-        });
+    sent.forEach((name, replies) -> {
+      Map<String, Integer> outcomes = new TreeMap<>();
+      replies.forEach(reply -> outcomes.merge(kind(reply.join()), 1, Integer::sum));
+      say(name + ": " + outcomes);
+      assertUnharmed();
+      assertThat(outcomes.keySet()).as(name).allMatch(HeavyGroupsIT::isRight);
+    });
   }
 
   /** Whatever is in the logs is applied in all groups at once. */
@@ -202,18 +196,16 @@ class HeavyGroupsIT {
     assertUnharmed();
     ClusterStatus status = cluster.nodes().status(0);
     return IntStream.range(0, groups)
-        .allMatch(
-            g ->
-                IntStream.range(0, NODES)
-                        .mapToLong(
-                            node ->
-                                status
-                                    .replica("data-" + g, cluster.nodes().node(node).name())
-                                    .map(replica -> replica.indexes().applied())
-                                    .orElse(-1L - node))
-                        .distinct()
-                        .count()
-                    == 1);
+        .allMatch(g ->
+            IntStream.range(0, NODES)
+                    .mapToLong(node ->
+                        status
+                            .replica("data-" + g, cluster.nodes().node(node).name())
+                            .map(replica -> replica.indexes().applied())
+                            .orElse(-1L - node))
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   private void awaitWrite(int group, int node) {
@@ -232,11 +224,10 @@ class HeavyGroupsIT {
     for (int node = 0; node < NODES; node++) {
       assertThat(cluster.nodes().node(node).logLines())
           .as("the log of node %d", node)
-          .noneMatch(
-              line ->
-                  line.contains("OutOfMemory")
-                      || line.contains("OutOfDirectMemory")
-                      || line.contains("FAULT"));
+          .noneMatch(line ->
+              line.contains("OutOfMemory")
+                  || line.contains("OutOfDirectMemory")
+                  || line.contains("FAULT"));
     }
   }
 

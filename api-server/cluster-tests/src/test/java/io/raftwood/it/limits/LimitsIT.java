@@ -92,10 +92,8 @@ class LimitsIT {
     Probe small = Probe.redis("SET", "in a row", "0");
     assertThat(launched.ask(small, node)).isEqualTo(Probe.OK);
     List<CompletableFuture<String>> asked =
-        Stream.generate(
-                () ->
-                    CompletableFuture.supplyAsync(
-                        () -> launched.ask(slow, node), launched.threads()))
+        Stream.generate(() ->
+                CompletableFuture.supplyAsync(() -> launched.ask(slow, node), launched.threads()))
             .limit(SLOW_SCRIPTS)
             .toList();
     while (!asked.stream().allMatch(CompletableFuture::isDone)) {
@@ -213,10 +211,8 @@ class LimitsIT {
     List<CompletableFuture<String>> asked =
         IntStream.range(0, CONNECTIONS)
             .map(nodeOf)
-            .mapToObj(
-                node ->
-                    CompletableFuture.supplyAsync(
-                        () -> launched.ask(probe, node), launched.threads()))
+            .mapToObj(node ->
+                CompletableFuture.supplyAsync(() -> launched.ask(probe, node), launched.threads()))
             .toList();
     CompletableFuture<Void> all = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new));
     List<String> writes = new ArrayList<>();

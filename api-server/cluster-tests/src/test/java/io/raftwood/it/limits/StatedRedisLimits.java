@@ -174,23 +174,21 @@ final class StatedRedisLimits {
   private static List<StatedLimit> scripts() {
     String keep = "local t = {} for i = 1, ARGV[1] + 0 do t[i] = string.rep('x', 2^20) end";
     return Stream.of("EVAL", "EVAL_RO")
-        .flatMap(
-            eval ->
-                Stream.of(
-                    exact(
-                        "script text of " + eval, MIB, "at most", n -> redis(eval, dense(n), "0")),
-                    between(
-                        "script memory of " + eval,
-                        60,
-                        65,
-                        "script",
-                        n -> redis(eval, keep + " --" + n, "0", "" + n)),
-                    between(
-                        "script steps of " + eval,
-                        30_000_000,
-                        67_108_865,
-                        "script",
-                        n -> redis(eval, "for i = 1, " + n + " do end", "0"))))
+        .flatMap(eval ->
+            Stream.of(
+                exact("script text of " + eval, MIB, "at most", n -> redis(eval, dense(n), "0")),
+                between(
+                    "script memory of " + eval,
+                    60,
+                    65,
+                    "script",
+                    n -> redis(eval, keep + " --" + n, "0", "" + n)),
+                between(
+                    "script steps of " + eval,
+                    30_000_000,
+                    67_108_865,
+                    "script",
+                    n -> redis(eval, "for i = 1, " + n + " do end", "0"))))
         .toList();
   }
 

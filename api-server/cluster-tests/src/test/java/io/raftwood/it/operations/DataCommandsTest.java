@@ -139,11 +139,9 @@ class DataCommandsTest {
             "%d",
             "stream",
             "%1$d-0\tn\t%1$d");
-    rows.forEach(
-        (type, row) ->
-            assertThat(commands.run("kv redis get --db 9 t:" + type).ok().lines().sorted().toList())
-                .isEqualTo(
-                    IntStream.rangeClosed(1, 1200).mapToObj(row::formatted).sorted().toList()));
+    rows.forEach((type, row) ->
+        assertThat(commands.run("kv redis get --db 9 t:" + type).ok().lines().sorted().toList())
+            .isEqualTo(IntStream.rangeClosed(1, 1200).mapToObj(row::formatted).sorted().toList()));
     assertThat(commands.run("kv redis get --db 9 t:zset --limit 1 -o json").ok())
         .isEqualTo("{\"member\":\"1\",\"score\":\"1\"}\n");
     assertThat(commands.run("kv redis keys --db 9 --type list -o json").ok())

@@ -42,23 +42,21 @@ final class SoakClusterKeys extends SoakRegisters {
             .sslSocketFactory(cluster.tls.getSocketFactory())
             .build();
     RedisClusterClient client =
-        call(
-            () ->
-                RedisClusterClient.builder()
-                    .nodes(nodes)
-                    .topologyRefreshPeriod(Duration.ofSeconds(5))
-                    .clientConfig(config)
-                    .build());
+        call(() ->
+            RedisClusterClient.builder()
+                .nodes(nodes)
+                .topologyRefreshPeriod(Duration.ofSeconds(5))
+                .clientConfig(config)
+                .build());
     return new SoakClusterKeys(client, keys, seed);
   }
 
   @Override
   List<String> read(int first, int count) throws IOException {
-    return call(
-        () ->
-            IntStream.range(first, first + count)
-                .mapToObj(key -> Objects.requireNonNullElse(client.get("cart:" + key), ""))
-                .toList());
+    return call(() ->
+        IntStream.range(first, first + count)
+            .mapToObj(key -> Objects.requireNonNullElse(client.get("cart:" + key), ""))
+            .toList());
   }
 
   @Override

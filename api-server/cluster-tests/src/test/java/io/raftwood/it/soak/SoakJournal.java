@@ -127,11 +127,10 @@ final class SoakJournal {
 
   synchronized void writeCharts() throws IOException {
     Page page = new Page("Soak test").heading(findings.size() + " findings").list(findings);
-    samples.forEach(
-        (measure, sources) -> {
-          List<Series> lines = sources.keySet().stream().map(one -> series(measure, one)).toList();
-          page.chart(new Chart(measure, "minutes", measure, lines));
-        });
+    samples.forEach((measure, sources) -> {
+      List<Series> lines = sources.keySet().stream().map(one -> series(measure, one)).toList();
+      page.chart(new Chart(measure, "minutes", measure, lines));
+    });
     page.heading("Journal").list(Files.readAllLines(directory.resolve("journal.txt")));
     page.write(directory.resolve("soak.html"));
     say("charts: " + directory.resolve("soak.html"));

@@ -107,15 +107,14 @@ final class SoakOperator {
 
   /** The command is refused after one with an unknown outcome has worked, so the login decides. */
   private void addPassword(String command, String user, String password) throws Exception {
-    journal.retry(
-        () -> {
-          CommandsHere.Ending ending = cluster.commands().run("user " + command, password);
-          if (ending.exitCode() != 0) {
-            journal.say("user " + command + ": " + ending.err().strip());
-            cluster.ask(SoakCluster.SURVIVOR, "GET", "/whoami", user + ":" + password);
-          }
-          return ending;
-        });
+    journal.retry(() -> {
+      CommandsHere.Ending ending = cluster.commands().run("user " + command, password);
+      if (ending.exitCode() != 0) {
+        journal.say("user " + command + ": " + ending.err().strip());
+        cluster.ask(SoakCluster.SURVIVOR, "GET", "/whoami", user + ":" + password);
+      }
+      return ending;
+    });
     for (int node : IntStream.range(0, cluster.members).toArray()) {
       journal.retry(() -> cluster.ask(node, "GET", "/whoami", user + ":" + password));
     }

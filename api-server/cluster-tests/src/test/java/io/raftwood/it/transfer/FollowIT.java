@@ -54,13 +54,15 @@ class FollowIT {
       XADD y 1 f v; XADD y 2 f v; XADD y 3-* f v; XGROUP CREATE y g 0; XREADGROUP GROUP g n COUNT 1 NOACK STREAMS y >
       XDEL y 2; XREADGROUP GROUP g c STREAMS y >; XGROUP SETID y g 0; XREADGROUP GROUP g d STREAMS y >
       XADD y MINID ~ 99 8 f v; XCLAIM y g d 0 1; PFADD stale a; PFCOUNT stale; PFADD stale b
-      EVAL "for i = 1, 1500 do redis.call('incr', 'n') end" 0; HSET h a 1 b 2 c 3""";
+      EVAL "for i = 1, 1500 do redis.call('incr', 'n') end" 0; HSET h a 1 b 2 c 3\
+      """;
   private static final String FIELD_CHANGES =
       """
       HEXPIRE h 9000 FIELDS 1 a; HEXPIRE h 9900 NX FIELDS 2 a b; HINCRBYFLOAT h a 1.5; HGETDEL h FIELDS 1 c
       HSETEX h FNX EX 9000 FIELDS 1 pxat 1; HGETEX h PERSIST FIELDS 1 b; SET n 4 IFEQ 1500
       MSETEX 2 {e}1 1 {e}2 2 EX 9000 NX; MSETEX 1 {e}1 3 XX KEEPTTL; MSETEX 1 {e}3 1 EXAT 4000000000
-      MSETEX 1 {e}2 4""";
+      MSETEX 1 {e}2 4\
+      """;
 
   /** The group g has read 12 entries, and h has read 8 and acknowledged 3 and 6. */
   private static final String ENTRY_DELETIONS =
@@ -69,7 +71,8 @@ class FollowIT {
       XREADGROUP GROUP g c COUNT 12 STREAMS q >; XREADGROUP GROUP h c COUNT 8 STREAMS q >; XACK q h 3 6; XACK q g 6
       XACKDEL q g IDS 3 1 6 15; XACKDEL q g ACKED IDS 3 2 3 10; XACKDEL q g IDS 1 4-0 DELREF; XDELEX q IDS 2 5 14
       XDELEX q ACKED IDS 3 6 7 13; XDELEX q DELREF IDS 2 5 8; XADD q KEEPREF MAXLEN 99 16 f v
-      XADD r 1 f v; XADD r 2 f v; XADD r 3 f v; XDELEX r ACKED IDS 1 2; XTRIM r MAXLEN 1 KEEPREF""";
+      XADD r 1 f v; XADD r 2 f v; XADD r 3 f v; XDELEX r ACKED IDS 1 2; XTRIM r MAXLEN 1 KEEPREF\
+      """;
 
   private static EmbeddedCluster cluster;
   private static int raftwood;
@@ -285,10 +288,9 @@ class FollowIT {
         "CONFIG SET maxmemory 0",
         "SET kept v PXAT 4000000000000");
     assertThat(List.of(redis.importing(1, ALL + " --finish"), follower.join()))
-        .allSatisfy(
-            said ->
-                assertThat(said)
-                    .contains("has evicted 1 key", "caught up", "finished", "lacks up to 1 key"));
+        .allSatisfy(said ->
+            assertThat(said)
+                .contains("has evicted 1 key", "caught up", "finished", "lacks up to 1 key"));
     assertThat(send(raftwood, "PEXPIRETIME kept")).isEqualTo(":4000000000000");
   }
 

@@ -89,11 +89,10 @@ final class FollowedRedis implements AutoCloseable {
   String[] arguments(String options) {
     Stream<String> source =
         tlsPort
-            .map(
-                secure ->
-                    Stream.of(
-                        "rediss://127.0.0.1:" + secure,
-                        "--from-ca=" + TestCertificates.node("n1").ca()))
+            .map(secure ->
+                Stream.of(
+                    "rediss://127.0.0.1:" + secure,
+                    "--from-ca=" + TestCertificates.node("n1").ca()))
             .orElseGet(() -> Stream.of("redis://127.0.0.1:" + port));
     return Stream.of(
             Stream.of("import", "--state=" + state, "-e", CliProcess.endpoints(cluster)),

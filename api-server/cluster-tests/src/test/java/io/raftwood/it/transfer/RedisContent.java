@@ -76,9 +76,8 @@ final class RedisContent {
 
   private static List<Bytes> call(String words, RedisReply name) {
     return Stream.of(words.split(" "))
-        .map(
-            argument ->
-                argument.equals("?") ? ((RedisReply.Bulk) name).value() : Bytes.utf8(argument))
+        .map(argument ->
+            argument.equals("?") ? ((RedisReply.Bulk) name).value() : Bytes.utf8(argument))
         .toList();
   }
 

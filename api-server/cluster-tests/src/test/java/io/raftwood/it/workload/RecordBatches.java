@@ -31,15 +31,9 @@ public final class RecordBatches {
       throws IOException {
     List<JSONObject> lines =
         records.stream()
-            .map(
-                record ->
-                    JSONObject.of(
-                        "call",
-                        "put",
-                        "key64",
-                        base64(record.key()),
-                        "body64",
-                        base64(record.value())))
+            .map(record ->
+                JSONObject.of(
+                    "call", "put", "key64", base64(record.key()), "body64", base64(record.value())))
             .toList();
     return responses(client, lines).stream().allMatch(response -> status(response) == STATUS_OK);
   }

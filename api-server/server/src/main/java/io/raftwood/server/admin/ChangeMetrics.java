@@ -59,12 +59,10 @@ public final class ChangeMetrics {
         .name("raftwood_changes_" + name)
         .help(help)
         .labelNames("group")
-        .callback(
-            callback ->
-                replicas.replicas().stream()
-                    .filter(replica -> !replica.group().equals(ClusterMap.META_GROUP))
-                    .forEach(
-                        replica -> callback.call(value.applyAsDouble(replica), replica.group())))
+        .callback(callback ->
+            replicas.replicas().stream()
+                .filter(replica -> !replica.group().equals(ClusterMap.META_GROUP))
+                .forEach(replica -> callback.call(value.applyAsDouble(replica), replica.group())))
         .register(registry);
   }
 }

@@ -88,23 +88,21 @@ public final class DivergenceAlarms implements DivergenceListener {
       return List.of();
     }
     open.values()
-        .removeIf(
-            alarm ->
-                !incarnation(alarm.first()).equals(alarm.firstIncarnation())
-                    || !incarnation(alarm.second()).equals(alarm.secondIncarnation()));
+        .removeIf(alarm ->
+            !incarnation(alarm.first()).equals(alarm.firstIncarnation())
+                || !incarnation(alarm.second()).equals(alarm.secondIncarnation()));
     Map<String, Integer> records = new TreeMap<>();
     open.values().forEach(alarm -> records.merge(alarm.title(), 1, Integer::sum));
     return records.entrySet().stream()
-        .map(
-            entry -> {
-              String[] title = entry.getKey().split(" ", 2);
-              return new Alarm(
-                  "divergence:" + title[0],
-                  title[1]
-                      + " hold different copies of "
-                      + entry.getValue()
-                      + (entry.getValue() == 1 ? " record" : " records"));
-            })
+        .map(entry -> {
+          String[] title = entry.getKey().split(" ", 2);
+          return new Alarm(
+              "divergence:" + title[0],
+              title[1]
+                  + " hold different copies of "
+                  + entry.getValue()
+                  + (entry.getValue() == 1 ? " record" : " records"));
+        })
         .toList();
   }
 
@@ -146,15 +144,14 @@ public final class DivergenceAlarms implements DivergenceListener {
   private static String shown(Copy copy) {
     return copy.observed()
             .found()
-            .map(
-                found ->
-                    "version "
-                        + found.version()
-                        + ", mod-revision "
-                        + found.modRevision()
-                        + ", "
-                        + found.value().length()
-                        + " bytes")
+            .map(found ->
+                "version "
+                    + found.version()
+                    + ", mod-revision "
+                    + found.modRevision()
+                    + ", "
+                    + found.value().length()
+                    + " bytes")
             .orElse("none")
         + " (at index "
         + copy.observed().index()

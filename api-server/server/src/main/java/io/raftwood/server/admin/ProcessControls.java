@@ -47,12 +47,11 @@ public final class ProcessControls implements NodeControls {
   @Override
   public List<EffectiveSetting> settings() {
     return config.settings().stream()
-        .map(
-            resolved ->
-                new EffectiveSetting(
-                    resolved.setting().key(),
-                    masked(resolved.setting().key(), resolved.text()),
-                    resolved.origin()))
+        .map(resolved ->
+            new EffectiveSetting(
+                resolved.setting().key(),
+                masked(resolved.setting().key(), resolved.text()),
+                resolved.origin()))
         .toList();
   }
 

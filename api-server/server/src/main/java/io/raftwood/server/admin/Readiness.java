@@ -214,11 +214,10 @@ public final class Readiness {
             .leader(group.name(), StatusBoard.FRESH)
             .flatMap(report -> report.replica(group.name()))
             .map(ReplicaStatus::commitIndex)
-            .orElseGet(
-                () ->
-                    ofVoters(group)
-                        .mapToLong(ReplicaStatus::commitIndex)
-                        .reduce(status.commitIndex(), Math::max));
+            .orElseGet(() ->
+                ofVoters(group)
+                    .mapToLong(ReplicaStatus::commitIndex)
+                    .reduce(status.commitIndex(), Math::max));
     long lag = Math.max(0, commit - status.appliedIndex());
     boolean member =
         cluster.map().flatMap(map -> map.peerOf(group.name(), self)).stream()

@@ -35,11 +35,10 @@ public final class SyncMetrics {
         .name(name)
         .help(help)
         .labelNames("node")
-        .callback(
-            callback ->
-                status
-                    .counts()
-                    .forEach(count -> callback.call(number.applyAsLong(count), count.http())))
+        .callback(callback ->
+            status
+                .counts()
+                .forEach(count -> callback.call(number.applyAsLong(count), count.http())))
         .register(registry);
   }
 }

@@ -181,13 +181,10 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     }
     outage.waive();
     CompletableFuture<Boolean> emptied = new CompletableFuture<>();
-    later(
-        () ->
-            emptied.complete(
-                hosted.isPresent()
-                    && hosted
-                        .get()
-                        .reset(cluster.map().orElseThrow(), config.node().name(), epoch)));
+    later(() ->
+        emptied.complete(
+            hosted.isPresent()
+                && hosted.get().reset(cluster.map().orElseThrow(), config.node().name(), epoch)));
     return emptied;
   }
 

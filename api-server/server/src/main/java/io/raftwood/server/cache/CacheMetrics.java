@@ -56,12 +56,11 @@ public final class CacheMetrics {
         .name("raftwood_cache_epoch")
         .help("How often the cache has started empty; above 1 its content was lost.")
         .labelNames("group")
-        .callback(
-            callback ->
-                cluster.map().stream()
-                    .map(ClusterMap::cache)
-                    .flatMap(cache -> cache.groups().stream())
-                    .forEach(group -> callback.call(group.epoch(), group.base())))
+        .callback(callback ->
+            cluster.map().stream()
+                .map(ClusterMap::cache)
+                .flatMap(cache -> cache.groups().stream())
+                .forEach(group -> callback.call(group.epoch(), group.base())))
         .register(registry);
     counter(registry, "hits", "Cache hits served by this node.", activity::hits);
     counter(registry, "misses", "Cache misses served by this node.", activity::misses);
@@ -76,16 +75,13 @@ public final class CacheMetrics {
         .name("raftwood_cache_" + name)
         .help(help)
         .labelNames("group")
-        .callback(
-            callback ->
-                cluster.map().stream()
-                    .map(ClusterMap::cache)
-                    .flatMap(cache -> cache.groups().stream())
-                    .forEach(
-                        group ->
-                            figures(group)
-                                .ifPresent(
-                                    now -> callback.call(value.applyAsLong(now), group.base()))))
+        .callback(callback ->
+            cluster.map().stream()
+                .map(ClusterMap::cache)
+                .flatMap(cache -> cache.groups().stream())
+                .forEach(group ->
+                    figures(group)
+                        .ifPresent(now -> callback.call(value.applyAsLong(now), group.base()))))
         .register(registry);
   }
 
@@ -101,11 +97,10 @@ public final class CacheMetrics {
   /** Does not wait: a local read either completes at once or is skipped. */
   private Optional<CacheResult.Stats> figures(CacheGroup group) {
     Optional<RaftGroup> here = replicas.find(group.name());
-    return here.flatMap(
-            replica ->
-                now(
-                    replica.query(
-                        FIGURES, ReadConsistency.LOCAL, Deadline.after(PATIENCE), Runnable::run)))
+    return here.flatMap(replica ->
+            now(
+                replica.query(
+                    FIGURES, ReadConsistency.LOCAL, Deadline.after(PATIENCE), Runnable::run)))
         .map(CacheResultCodec::decode)
         .map(CacheResult.Stats.class::cast);
   }

@@ -75,12 +75,11 @@ public final class ConfigLoader {
     VariableNames names = new VariableNames(Settings.all());
     // Sorted, so that of several mistakes always the same one is reported.
     new TreeMap<>(environment)
-        .forEach(
-            (variable, value) ->
-                names
-                    .key(variable, value)
-                    .ifPresent(
-                        key -> given.put(key, new GivenValue(value, "environment " + variable))));
+        .forEach((variable, value) ->
+            names
+                .key(variable, value)
+                .ifPresent(
+                    key -> given.put(key, new GivenValue(value, "environment " + variable))));
   }
 
   private void addFlag(String flag) {

@@ -174,13 +174,12 @@ public record ServerConfig(
         nodes.stream()
             .filter(node -> node.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new ConfigException(
-                        "node.name: '"
-                            + name
-                            + "' is not in cluster.initial-nodes; allowed: "
-                            + String.join(", ", nodes.stream().map(InitialNode::name).toList())));
+            .orElseThrow(() ->
+                new ConfigException(
+                    "node.name: '"
+                        + name
+                        + "' is not in cluster.initial-nodes; allowed: "
+                        + String.join(", ", nodes.stream().map(InitialNode::name).toList())));
     if (!own.raft().equals(raft)) {
       throw new ConfigException(
           "raft.host and raft.port: '"

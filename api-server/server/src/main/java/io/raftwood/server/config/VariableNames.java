@@ -107,10 +107,8 @@ final class VariableNames {
     String wanted = letters(variable);
     int most = Math.min(DISTANCE_MAX, wanted.length() / LETTERS_FOR_ONE_WRONG);
     return among.stream()
-        .filter(
-            known ->
-                KeySuggestion.distance(wanted, letters(known)) <= most
-                    || lacksSection(variable, known))
+        .filter(known ->
+            KeySuggestion.distance(wanted, letters(known)) <= most || lacksSection(variable, known))
         .min(Comparator.comparingInt(known -> KeySuggestion.distance(wanted, letters(known))));
   }
 

@@ -43,11 +43,10 @@ public final class DiskMetrics {
         .name("raftwood_disk_refused_total")
         .help("Commands rejected on this node because a disk is full, by group.")
         .labelNames("group")
-        .callback(
-            callback ->
-                replicas
-                    .replicas()
-                    .forEach(group -> callback.call(group.gate().refused(), group.group())))
+        .callback(callback ->
+            replicas
+                .replicas()
+                .forEach(group -> callback.call(group.gate().refused(), group.group())))
         .register(registry);
   }
 

@@ -20,22 +20,20 @@ public record StorageMetrics(DiskReads disk) {
             "Lookups in the caches above the disk; the result is hit or miss. For block,"
                 + " one row takes several: filters, an index and data.")
         .labelNames("cache", "result")
-        .callback(
-            out -> {
-              for (CacheCounter cache : CacheCounter.values()) {
-                String name = cache.name().toLowerCase(Locale.ROOT);
-                out.call((double) cache.hits(), name, "hit");
-                out.call((double) cache.misses(), name, "miss");
-              }
-            })
+        .callback(out -> {
+          for (CacheCounter cache : CacheCounter.values()) {
+            String name = cache.name().toLowerCase(Locale.ROOT);
+            out.call((double) cache.hits(), name, "hit");
+            out.call((double) cache.misses(), name, "miss");
+          }
+        })
         .register(registry);
     Durations times = new Durations();
-    disk.listen(
-        (reads, nanos) -> {
-          for (int read = 0; read < reads; read++) {
-            times.add(nanos / reads);
-          }
-        });
+    disk.listen((reads, nanos) -> {
+      for (int read = 0; read < reads; read++) {
+        times.add(nanos / reads);
+      }
+    });
     Collector histogram =
         () ->
             HistogramSnapshot.builder()

@@ -48,17 +48,13 @@ public final class LimitMetrics {
         .name("raftwood_database_limit_bytes")
         .help("The size limit of a database; 0 if it has none.")
         .labelNames("database", "policy")
-        .callback(
-            callback ->
-                shown()
-                    .forEach(
-                        database -> {
-                          DatabaseLimit limit = node.gate().limitOf(database);
-                          callback.call(
-                              (double) limit.bytes(),
-                              Integer.toString(database),
-                              limit.policy().token());
-                        }))
+        .callback(callback ->
+            shown()
+                .forEach(database -> {
+                  DatabaseLimit limit = node.gate().limitOf(database);
+                  callback.call(
+                      (double) limit.bytes(), Integer.toString(database), limit.policy().token());
+                }))
         .register(registry);
     registerCounter(
         registry,
@@ -78,24 +74,21 @@ public final class LimitMetrics {
         .name(name)
         .help(help)
         .labelNames("database")
-        .callback(
-            callback ->
-                shown()
-                    .forEach(
-                        database ->
-                            callback.call(
-                                (double) count.applyAsLong(database), Integer.toString(database))))
+        .callback(callback ->
+            shown()
+                .forEach(database ->
+                    callback.call(
+                        (double) count.applyAsLong(database), Integer.toString(database))))
         .register(registry);
   }
 
   private IntStream shown() {
     return IntStream.range(0, KvLimits.DATABASES)
-        .filter(
-            database ->
-                database == 0
-                    || node.gate().limitOf(database).isSet()
-                    || node.evictor().evicted(database) > 0
-                    || node.gate().refusedWrites(database) > 0);
+        .filter(database ->
+            database == 0
+                || node.gate().limitOf(database).isSet()
+                || node.evictor().evicted(database) > 0
+                || node.gate().refusedWrites(database) > 0);
   }
 
   private List<EvictionHost.Group> led() {
@@ -114,12 +107,11 @@ public final class LimitMetrics {
           .getOrDefault(group.name(), List.of())
           .forEach(size -> bytes.put(size.database(), size.bytes()));
       shown()
-          .forEach(
-              database ->
-                  node.evictor()
-                      .board()
-                      .bytes(database, group.name())
-                      .ifPresent(running -> bytes.put(database, running)));
+          .forEach(database ->
+              node.evictor()
+                  .board()
+                  .bytes(database, group.name())
+                  .ifPresent(running -> bytes.put(database, running)));
       bytes.forEach(
           (database, size) -> callback.call(size.doubleValue(), group.name(), database.toString()));
     }

@@ -74,12 +74,11 @@ public record LimitRequests(
     RequestOptions options = RequestOptions.linearizable(Deadline.after(COPY_TIMEOUT), executor);
     return node.limits(ReadConsistency.LINEARIZABLE)
         .thenApply(KeyLimitMachine::command)
-        .thenCompose(
-            command ->
-                CompletableFuture.allOf(
-                    node.groups().stream()
-                        .map(group -> router.write(group.name(), command, options))
-                        .toArray(CompletableFuture<?>[]::new)))
+        .thenCompose(command ->
+            CompletableFuture.allOf(
+                node.groups().stream()
+                    .map(group -> router.write(group.name(), command, options))
+                    .toArray(CompletableFuture<?>[]::new)))
         .exceptionally(failure -> null);
   }
 
@@ -87,14 +86,13 @@ public record LimitRequests(
     return node.allowsFlush()
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> isRedisAlone(options))
-        .thenAccept(
-            flushable -> {
-              if (!flushable) {
-                throw new PlanRefusedException(
-                    "database 0 evicts only where it may be flushed: use one of 1 to 15, or set"
-                        + " redis.allow-flush to true, which lets keys of the hustdb API go too");
-              }
-            });
+        .thenAccept(flushable -> {
+          if (!flushable) {
+            throw new PlanRefusedException(
+                "database 0 evicts only where it may be flushed: use one of 1 to 15, or set"
+                    + " redis.allow-flush to true, which lets keys of the hustdb API go too");
+          }
+        });
   }
 
   private CompletableFuture<Boolean> isRedisAlone(RequestOptions options) {
@@ -105,12 +103,11 @@ public record LimitRequests(
     CompletableFuture<Boolean> alone = CompletableFuture.completedFuture(true);
     for (EvictionHost.Group group : node.groups()) {
       alone =
-          alone.thenCompose(
-              before ->
-                  router
-                      .read(group.slots().from(), flush, options)
-                      .thenApply(reply -> FlushCommand.Result.LAYOUT.decode(reply.value()))
-                      .thenApply(result -> before && result.status() == FlushCommand.Status.DONE));
+          alone.thenCompose(before ->
+              router
+                  .read(group.slots().from(), flush, options)
+                  .thenApply(reply -> FlushCommand.Result.LAYOUT.decode(reply.value()))
+                  .thenApply(result -> before && result.status() == FlushCommand.Status.DONE));
     }
     return alone;
   }

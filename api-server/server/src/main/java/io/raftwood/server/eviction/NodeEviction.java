@@ -137,28 +137,23 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
   CompletableFuture<Void> catchUp() {
     return limits(ReadConsistency.LINEARIZABLE)
         .handle((limits, failure) -> nextRound.get())
-        .thenCompose(
-            round -> {
-              hurry();
-              return round
-                  .copy()
-                  .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            });
+        .thenCompose(round -> {
+          hurry();
+          return round.copy().completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        });
   }
 
   @Override
   public List<Group> groups() {
     return cluster.routingMap().stream()
-        .flatMap(
-            map ->
-                map.dataGroups().stream()
-                    .map(
-                        group ->
-                            new Group(
-                                group.name(),
-                                group.slots(),
-                                map.sharding().slotEpochOf(group.name()),
-                                replicas.replica(group.name()).map(NodeEviction::replica))))
+        .flatMap(map ->
+            map.dataGroups().stream()
+                .map(group ->
+                    new Group(
+                        group.name(),
+                        group.slots(),
+                        map.sharding().slotEpochOf(group.name()),
+                        replicas.replica(group.name()).map(NodeEviction::replica))))
         .toList();
   }
 
@@ -180,17 +175,12 @@ public final class NodeEviction implements EvictionHost, AutoCloseable {
   public CompletableFuture<List<DatabaseLimit>> limits(ReadConsistency consistency) {
     return replicas
         .replica(ClusterMap.META_GROUP)
-        .map(
-            meta ->
-                meta.query(
-                    LimitMachine.QUERY,
-                    consistency,
-                    Deadline.after(TIMEOUT),
-                    runtime.peerThreads()))
-        .orElseGet(
-            () ->
-                CompletableFuture.failedFuture(
-                    new GroupUnavailableException("the node is not a member of a cluster yet")))
+        .map(meta ->
+            meta.query(
+                LimitMachine.QUERY, consistency, Deadline.after(TIMEOUT), runtime.peerThreads()))
+        .orElseGet(() ->
+            CompletableFuture.failedFuture(
+                new GroupUnavailableException("the node is not a member of a cluster yet")))
         .thenApply(reply -> LimitMachine.LIMITS.decode(reply.result()));
   }
 

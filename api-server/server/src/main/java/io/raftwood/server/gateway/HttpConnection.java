@@ -172,11 +172,10 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   public void close() {
     session
         .executor()
-        .execute(
-            () -> {
-              if (response != null && !over) {
-                response.abort();
-              }
-            });
+        .execute(() -> {
+          if (response != null && !over) {
+            response.abort();
+          }
+        });
   }
 }

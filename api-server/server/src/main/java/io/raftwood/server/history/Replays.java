@@ -105,13 +105,12 @@ public final class Replays implements AutoCloseable {
 
   /** Ends a replay before it makes the disk short, which would drop the history. For one thread. */
   void keepWithin(long ampleBytes) {
-    latest.ifPresent(
-        job -> {
-          job.reservedBytes = Math.max(job.reservedBytes, ampleBytes / RESERVED_PART);
-          if (ampleBytes <= job.reservedBytes) {
-            job.stop("this node has too little disk space for the replay");
-          }
-        });
+    latest.ifPresent(job -> {
+      job.reservedBytes = Math.max(job.reservedBytes, ampleBytes / RESERVED_PART);
+      if (ampleBytes <= job.reservedBytes) {
+        job.stop("this node has too little disk space for the replay");
+      }
+    });
   }
 
   @Override

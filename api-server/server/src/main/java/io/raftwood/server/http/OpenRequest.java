@@ -319,16 +319,15 @@ final class OpenRequest
 
   @Override
   public <T> void respondWhen(CompletionStage<T> stage, Function<T, Reply> toReply) {
-    stage.handle(
-        (value, failure) -> {
-          Reply reply = failure == null ? replyOf(value, toReply) : ErrorMapper.reply(failure, id);
-          if (exchange.isInIoThread()) {
-            respond(reply);
-          } else {
-            thread.executor().execute(() -> respond(reply));
-          }
-          return null;
-        });
+    stage.handle((value, failure) -> {
+      Reply reply = failure == null ? replyOf(value, toReply) : ErrorMapper.reply(failure, id);
+      if (exchange.isInIoThread()) {
+        respond(reply);
+      } else {
+        thread.executor().execute(() -> respond(reply));
+      }
+      return null;
+    });
   }
 
   private <T> Reply replyOf(T value, Function<T, Reply> toReply) {

@@ -77,11 +77,10 @@ public final class FloorWait {
               }
             },
             ticker)
-        .exceptionally(
-            failure -> {
-              passed.completeExceptionally(failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          passed.completeExceptionally(failure);
+          return null;
+        });
   }
 
   private boolean mustWait(Optional<String> found) {

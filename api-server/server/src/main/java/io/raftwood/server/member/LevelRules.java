@@ -66,11 +66,10 @@ record LevelRules(
       IntFunction<Optional<LevelTooLowException>> atLevel) {
     return atLevel
         .apply(level.getAsInt())
-        .map(
-            tooLow ->
-                atLevel.apply(expected.getAsInt()).isPresent()
-                    ? tooLow
-                    : new GroupUnavailableException(
-                        "this node has just started, and does not know the feature level yet"));
+        .map(tooLow ->
+            atLevel.apply(expected.getAsInt()).isPresent()
+                ? tooLow
+                : new GroupUnavailableException(
+                    "this node has just started, and does not know the feature level yet"));
   }
 }

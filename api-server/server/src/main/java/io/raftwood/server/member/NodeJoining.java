@@ -41,14 +41,13 @@ final class NodeJoining {
    */
   CompletableFuture<JoinOutcome> run(Supplier<ClusterHandshake> handshake, PeerService reports) {
     return listen()
-        .thenCompose(
-            refusal -> {
-              if (refusal.isPresent()) {
-                return CompletableFuture.completedFuture(refusal.get());
-              }
-              runtime.serve(PeerMessageKind.REPORT, reports);
-              return handshake.get().start(runtime.ticker());
-            });
+        .thenCompose(refusal -> {
+          if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+          }
+          runtime.serve(PeerMessageKind.REPORT, reports);
+          return handshake.get().start(runtime.ticker());
+        });
   }
 
   private CompletableFuture<Optional<JoinOutcome.Refused>> listen() {

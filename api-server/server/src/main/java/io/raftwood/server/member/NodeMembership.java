@@ -235,10 +235,8 @@ public final class NodeMembership implements AutoCloseable {
     tasks.every(TICK_MILLIS, removal::tick);
     runtime
         .tls()
-        .ifPresent(
-            tls ->
-                tls.onUnlisted(
-                    epoch -> tasks.run(runtime.ticker(), () -> removal.unlisted(epoch))));
+        .ifPresent(tls ->
+            tls.onUnlisted(epoch -> tasks.run(runtime.ticker(), () -> removal.unlisted(epoch))));
     periodic.forEach(task -> tasks.every(TICK_MILLIS, task));
     recordStart(self);
     return member;
@@ -268,11 +266,10 @@ public final class NodeMembership implements AutoCloseable {
     StartRecorder recorder = new StartRecorder(self, commands, Bytes.wrap(nonce));
     recorder
         .outcome()
-        .thenAccept(
-            refusal -> {
-              refusal.ifPresent(endings::refused);
-              startRecorded = true;
-            });
+        .thenAccept(refusal -> {
+          refusal.ifPresent(endings::refused);
+          startRecorded = true;
+        });
     tasks.every(RECORDER_TICK_MILLIS, recorder::tick);
   }
 

@@ -87,12 +87,10 @@ public final class ReplicaAudits {
             : CompletableFuture.completedFuture(null);
     return announced
         .thenCompose(done -> compare(replica, JobProgress.whileAdvancing(timeout)))
-        .exceptionally(
-            failure -> {
-              LOG.warn(
-                  "{}: the replicas cannot be compared: {}", replica.group(), failure.toString());
-              return false;
-            })
+        .exceptionally(failure -> {
+          LOG.warn("{}: the replicas cannot be compared: {}", replica.group(), failure.toString());
+          return false;
+        })
         .thenApply(decided -> next(decided, timeout, Duration.ofNanos(System.nanoTime() - begun)));
   }
 

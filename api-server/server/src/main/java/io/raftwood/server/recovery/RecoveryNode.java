@@ -134,12 +134,11 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   private static ClusterMap moved(ClusterMap map, FormationPlan seeds) {
     List<NodeRecord> nodes =
         map.nodes().stream()
-            .map(
-                node ->
-                    seeds
-                        .node(node.name())
-                        .map(seed -> node.withAddresses(seed.http(), seed.raft()))
-                        .orElse(node))
+            .map(node ->
+                seeds
+                    .node(node.name())
+                    .map(seed -> node.withAddresses(seed.http(), seed.raft()))
+                    .orElse(node))
             .toList();
     return map.with(nodes, map.groups());
   }
@@ -227,10 +226,9 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       JRaftGroup replica = replicas.replica(group).orElseThrow();
       new SoleVoter(replica, facts.peer(), machines.machines(group)).recover(plan);
       splits.seeds().groups().stream()
-          .filter(
-              child ->
-                  splits.seeds().origin(child).parent().equals(group)
-                      && !plan.isChosen(child, facts.node()))
+          .filter(child ->
+              splits.seeds().origin(child).parent().equals(group)
+                  && !plan.isChosen(child, facts.node()))
           .forEach(splits.seeds()::discard);
       ReplicaStatus status = replica.status();
       return group

@@ -34,10 +34,9 @@ record StoredSplits(Path raft, TabletStore tablets, Seeds seeds) {
             seeds.groups().stream()
                 .filter(
                     group -> replicas.stream().noneMatch(replica -> replica.group().equals(group)))
-                .map(
-                    group ->
-                        new StoredReplicaState(
-                            group, 0, 0, seeds.origin(group).split().founders(), List.of())))
+                .map(group ->
+                    new StoredReplicaState(
+                        group, 0, 0, seeds.origin(group).split().founders(), List.of())))
         .toList();
   }
 

@@ -38,9 +38,8 @@ public final class DurationMetrics {
           HistogramSnapshot.Builder all = HistogramSnapshot.builder().name(name).help(help);
           replicas
               .replicas()
-              .forEach(
-                  group ->
-                      all.dataPoint(point(Labels.of("group", group.group()), of.apply(group))));
+              .forEach(group ->
+                  all.dataPoint(point(Labels.of("group", group.group()), of.apply(group))));
           return all.build();
         };
     registry.register(collector);

@@ -54,12 +54,11 @@ public final class KeyspaceMetrics implements MultiCollector {
         .name("raftwood_database_expired_keys_total")
         .help("Expired keys that this node's replicas have purged.")
         .labelNames("database")
-        .callback(
-            callback -> {
-              for (int database = 0; database < KvLimits.DATABASES; database++) {
-                callback.call(expired.keys(database).doubleValue(), Integer.toString(database));
-              }
-            })
+        .callback(callback -> {
+          for (int database = 0; database < KvLimits.DATABASES; database++) {
+            callback.call(expired.keys(database).doubleValue(), Integer.toString(database));
+          }
+        })
         .register(registry);
   }
 
@@ -136,12 +135,11 @@ public final class KeyspaceMetrics implements MultiCollector {
   private static List<Sample> sample(StorageView group) {
     long now = Position.read(group).clockMillis();
     return Databases.used(group).stream()
-        .map(
-            database ->
-                new Sample(
-                    database,
-                    Databases.size(database, group),
-                    Expiries.lagMillis(database, group, now)))
+        .map(database ->
+            new Sample(
+                database,
+                Databases.size(database, group),
+                Expiries.lagMillis(database, group, now)))
         .toList();
   }
 }

@@ -59,13 +59,11 @@ public record LeaderReads(ClusterDirectory cluster, Function<String, Optional<JR
     Optional<GroupRecord> group = groupOf(database, keys.get(0));
     return group
         .flatMap(record -> replicas.apply(record.name()))
-        .flatMap(
-            replica ->
-                replica.queryByLease(
-                    state ->
-                        state.ownership().epoch() > epoch
-                            ? Optional.<T>empty()
-                            : reader.apply(state, firstIn(group, database, keys))))
+        .flatMap(replica ->
+            replica.queryByLease(state ->
+                state.ownership().epoch() > epoch
+                    ? Optional.<T>empty()
+                    : reader.apply(state, firstIn(group, database, keys))))
         .flatMap(reply -> reply);
   }
 

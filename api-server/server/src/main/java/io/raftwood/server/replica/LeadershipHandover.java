@@ -97,11 +97,10 @@ public final class LeadershipHandover {
     long term = group.status().term();
     CompletableFuture<Void> begun = group.control().transferLeadership(peer);
     var unused =
-        begun.exceptionally(
-            failure -> {
-              LOG.info("{}: leadership transfer failed: {}", group.group(), failure.getMessage());
-              return null;
-            });
+        begun.exceptionally(failure -> {
+          LOG.info("{}: leadership transfer failed: {}", group.group(), failure.getMessage());
+          return null;
+        });
     return () ->
         begun.isCompletedExceptionally()
             || successors.hasTakenOver(group.group(), term)

@@ -145,9 +145,8 @@ public final class ReplicaHost
   /** Groups whose records are being moved, and how far each is, from 0 to 1. */
   public Map<String, Double> moves() {
     Map<String, Double> moves = new TreeMap<>();
-    running.forEach(
-        (group, replica) ->
-            replica.read(RecordMover::progress).ifPresent(done -> moves.put(group, done)));
+    running.forEach((group, replica) ->
+        replica.read(RecordMover::progress).ifPresent(done -> moves.put(group, done)));
     return moves;
   }
 
@@ -203,10 +202,8 @@ public final class ReplicaHost
     Optional<Seeds.Origin> origin =
         Optional.of(seeds.stored())
             .filter(stored -> stored.has(group) && !directoryOf(group).exists())
-            .map(
-                stored ->
-                    stored.install(
-                        group, disk.tablets(), machines.machines(group), this::directoryOf));
+            .map(stored ->
+                stored.install(group, disk.tablets(), machines.machines(group), this::directoryOf));
     origin.ifPresent(seed -> SplitEvent.INSTALLED.log(seed.parent(), group));
     ReplicaSpec spec =
         new ReplicaSpec(

@@ -109,9 +109,8 @@ public final class ReplicaMetrics {
         .name("raftwood_" + name)
         .help(help)
         .labelNames("group")
-        .callback(
-            callback ->
-                replicas.replicas().forEach(g -> callback.call(value.applyAsDouble(g), g.group())))
+        .callback(callback ->
+            replicas.replicas().forEach(g -> callback.call(value.applyAsDouble(g), g.group())))
         .register(registry);
   }
 
@@ -129,11 +128,10 @@ public final class ReplicaMetrics {
         .name("raftwood_" + name)
         .help(help)
         .labelNames("group")
-        .callback(
-            callback ->
-                replicas
-                    .replicas()
-                    .forEach(group -> callback.call(value.applyAsDouble(group), group.group())))
+        .callback(callback ->
+            replicas
+                .replicas()
+                .forEach(group -> callback.call(value.applyAsDouble(group), group.group())))
         .register(registry);
   }
 

@@ -52,14 +52,12 @@ public final class TreeMetrics {
         .name("raftwood_tree_height")
         .help("Height of the tallest tree, in groups that this node leads.")
         .labelNames("group")
-        .callback(
-            callback ->
-                replicas.replicas().stream()
-                    .filter(replica -> replica.status().role() == Role.LEADER)
-                    .filter(replica -> heights.containsKey(replica.group()))
-                    .forEach(
-                        replica ->
-                            callback.call(heights.get(replica.group()).highest(), replica.group())))
+        .callback(callback ->
+            replicas.replicas().stream()
+                .filter(replica -> replica.status().role() == Role.LEADER)
+                .filter(replica -> heights.containsKey(replica.group()))
+                .forEach(replica ->
+                    callback.call(heights.get(replica.group()).highest(), replica.group())))
         .register(registry);
   }
 

@@ -80,11 +80,10 @@ public final class DirectoryLocator implements GroupLocator {
     cluster
         .routingMap()
         .flatMap(map -> map.group(group))
-        .ifPresent(
-            record -> {
-              hosts.addAll(record.voters());
-              hosts.addAll(record.learners());
-            });
+        .ifPresent(record -> {
+          hosts.addAll(record.voters());
+          hosts.addAll(record.learners());
+        });
     return hosts;
   }
 

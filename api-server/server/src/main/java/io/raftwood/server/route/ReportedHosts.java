@@ -33,9 +33,8 @@ public record ReportedHosts(
         .distinct()
         .filter(node -> !node.equals(self) || !keepsUp(group))
         .sorted(
-            Comparator.comparing(
-                    (String node) ->
-                        leader.filter(status -> isMoving(map, status, node)).isPresent())
+            Comparator.comparing((String node) ->
+                    leader.filter(status -> isMoving(map, status, node)).isPresent())
                 // A host that hangs would cost each request its timeout.
                 .thenComparing(node -> !runs(node, group)))
         .toList();

@@ -94,12 +94,11 @@ public final class RecentMetrics {
         replicas.statuses().stream()
             .filter(status -> status.role() == ReplicaStatus.Role.LEADER)
             .collect(Collectors.toMap(ReplicaStatus::group, ReplicaStatus::term));
-    terms.forEach(
-        (group, term) -> {
-          if (!term.equals(ledTerms.get(group)) && won.size() < NodeSample.ELECTIONS_MAX) {
-            won.add(new Election(now, group, term));
-          }
-        });
+    terms.forEach((group, term) -> {
+      if (!term.equals(ledTerms.get(group)) && won.size() < NodeSample.ELECTIONS_MAX) {
+        won.add(new Election(now, group, term));
+      }
+    });
     ledTerms = terms;
   }
 

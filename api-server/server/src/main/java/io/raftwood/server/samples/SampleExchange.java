@@ -106,11 +106,10 @@ final class SampleExchange implements PeerService {
         var unused =
             transport
                 .call(peer.raft(), PeerMessageKind.SAMPLES, request, TIMEOUT)
-                .thenAccept(
-                    response -> {
-                      store.add(RESPONSE.decode(response));
-                      copied.add(peer.name());
-                    });
+                .thenAccept(response -> {
+                  store.add(RESPONSE.decode(response));
+                  copied.add(peer.name());
+                });
       }
     }
   }

@@ -109,14 +109,13 @@ public record TopExchange(
   private static Report sum(Map<String, CompletableFuture<List<Row>>> replies) {
     Map<String, String> missing = new TreeMap<>();
     CostTable costs = new CostTable();
-    replies.forEach(
-        (node, rows) -> {
-          if (rows.isCompletedExceptionally()) {
-            missing.put(node, "does not respond");
-          } else {
-            costs.addNode(node, rows.join());
-          }
-        });
+    replies.forEach((node, rows) -> {
+      if (rows.isCompletedExceptionally()) {
+        missing.put(node, "does not respond");
+      } else {
+        costs.addNode(node, rows.join());
+      }
+    });
     return new Report(costs, missing);
   }
 

@@ -219,9 +219,8 @@ public final class ConfigTranslation {
     return new FormationPlan(
         config.cluster().dataGroups(),
         config.initialNodes().stream()
-            .map(
-                node ->
-                    new FormationPlan.Node(node.name(), address(node.http()), address(node.raft())))
+            .map(node ->
+                new FormationPlan.Node(node.name(), address(node.http()), address(node.raft())))
             .toList());
   }
 

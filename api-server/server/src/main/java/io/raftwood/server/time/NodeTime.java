@@ -75,9 +75,8 @@ public final class NodeTime implements TimeAdmin {
         .name("raftwood_time_" + name + "_seconds")
         .help("How far replicated time is " + how)
         .labelNames("group")
-        .callback(
-            callback ->
-                values.get().forEach((group, gap) -> callback.call(gap.toMillis() / 1e3, group)))
+        .callback(callback ->
+            values.get().forEach((group, gap) -> callback.call(gap.toMillis() / 1e3, group)))
         .register(registry);
   }
 
@@ -92,11 +91,10 @@ public final class NodeTime implements TimeAdmin {
   private static Stream<Alarm> alarms(Map<String, Duration> gaps, LongFunction<String> detail) {
     return gaps.entrySet().stream()
         .filter(gap -> gap.getValue().compareTo(ALARM_GAP) > 0)
-        .map(
-            gap ->
-                new Alarm(
-                    "time:" + gap.getKey(),
-                    detail.apply(gap.getValue().toSeconds()) + "; see 'raftwood admin time'"));
+        .map(gap ->
+            new Alarm(
+                "time:" + gap.getKey(),
+                detail.apply(gap.getValue().toSeconds()) + "; see 'raftwood admin time'"));
   }
 
   private Map<String, Duration> lags() {
@@ -151,22 +149,18 @@ public final class NodeTime implements TimeAdmin {
     CompletableFuture<GroupTime> reply = new CompletableFuture<>();
     CompletableFuture<?>[] calls =
         map.nodes().stream()
-            .map(
-                node ->
-                    transport
-                        .call(node.raft(), PeerMessageKind.GROUP_TIME, request, TIMEOUT)
-                        .thenAccept(
-                            bytes ->
-                                GroupTimeService.reply(group.name(), bytes)
-                                    .ifPresent(reply::complete)))
+            .map(node ->
+                transport
+                    .call(node.raft(), PeerMessageKind.GROUP_TIME, request, TIMEOUT)
+                    .thenAccept(bytes ->
+                        GroupTimeService.reply(group.name(), bytes).ifPresent(reply::complete)))
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(calls)
-        .whenComplete(
-            (done, failed) -> {
-              String why = failed == null ? "" : ": " + failed.getCause().getMessage();
-              reply.complete(
-                  new GroupTime(group.name(), "no leader has answered" + why, 0, 0, 0, false));
-            });
+        .whenComplete((done, failed) -> {
+          String why = failed == null ? "" : ": " + failed.getCause().getMessage();
+          reply.complete(
+              new GroupTime(group.name(), "no leader has answered" + why, 0, 0, 0, false));
+        });
     return reply;
   }
 }

@@ -30,16 +30,15 @@ final class TimeLeads {
     long wall = wallMillis.getAsLong();
     stamps.keySet().retainAll(appliedMillis.keySet());
     Map<String, Duration> leads = new TreeMap<>();
-    appliedMillis.forEach(
-        (group, millis) -> {
-          Stamp stamp =
-              stamps.merge(
-                  group,
-                  new Stamp(millis, now),
-                  (old, fresh) -> old.millis == fresh.millis ? old : fresh);
-          long time = millis + Duration.ofNanos(now - stamp.seenNanos).toMillis();
-          leads.put(group, Duration.ofMillis(Math.max(0, time - wall)));
-        });
+    appliedMillis.forEach((group, millis) -> {
+      Stamp stamp =
+          stamps.merge(
+              group,
+              new Stamp(millis, now),
+              (old, fresh) -> old.millis == fresh.millis ? old : fresh);
+      long time = millis + Duration.ofNanos(now - stamp.seenNanos).toMillis();
+      leads.put(group, Duration.ofMillis(Math.max(0, time - wall)));
+    });
     return leads;
   }
 }

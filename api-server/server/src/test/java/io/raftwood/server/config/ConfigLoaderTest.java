@@ -113,11 +113,10 @@ class ConfigLoaderTest {
   @Test
   void everyDefaultIsCanonicalTextOfAnAllowedValue() {
     assertThat(load().settings())
-        .allSatisfy(
-            resolved -> {
-              assertThat(resolved.origin()).isEqualTo("default");
-              assertThat(canonical(resolved.setting())).isEqualTo(resolved.text());
-            });
+        .allSatisfy(resolved -> {
+          assertThat(resolved.origin()).isEqualTo("default");
+          assertThat(canonical(resolved.setting())).isEqualTo(resolved.text());
+        });
   }
 
   @Test

@@ -53,11 +53,10 @@ class ConsoleFilesTest {
     assertThat(loaded.keySet())
         .contains("/console/console.css", "/console/record.js", "/console/types.js");
     assertThat(loaded.values().stream().mapToInt(String::length).sum()).isLessThan(BYTES_MAX);
-    loaded.forEach(
-        (path, text) ->
-            assertThat(text.replace("http://www.w3.org/2000/svg", ""))
-                .as(path)
-                .doesNotContain("//www", "http://", "innerHTML"));
+    loaded.forEach((path, text) ->
+        assertThat(text.replace("http://www.w3.org/2000/svg", ""))
+            .as(path)
+            .doesNotContain("//www", "http://", "innerHTML"));
   }
 
   @Test

@@ -83,7 +83,8 @@ class ConsoleInBrowserIT {
     String health =
         """
         {summary: 'No node may fail: the reason.', mayFail: %d, nodes: [{name: 'n2', state: '%s'}],
-         groups: [{name: 'data-0', leader: '%s', lacking: {}}]}"""
+         groups: [{name: 'data-0', leader: '%s', lacking: {}}]}\
+        """
             .formatted(spare, state, leader);
     browser.await("document.querySelector('h1.verdict')");
     browser.run(
@@ -100,7 +101,8 @@ class ConsoleInBrowserIT {
         """
         window.fetch = async () => new Response('Please sign in', {status: %d});
         import('/console/api.js').then(api => api.ask({method: 'POST', path: '/del'}))
-          .then(() => window.said = 'done', error => window.said = error.message)"""
+          .then(() => window.said = 'done', error => window.said = error.message)\
+        """
             .formatted(status));
     assertThat(browser.await("window.said")).contains("not from a node", "outcome is unknown");
   }
@@ -318,7 +320,8 @@ class ConsoleInBrowserIT {
           """
           document.body.innerHTML = '<iframe name=f></iframe><form method=post target=f action="%s/del?key=victim">';
           document.querySelector('iframe').onload = () => window.posted = true;
-          document.forms[0].submit()"""
+          document.forms[0].submit()\
+          """
               .formatted(node));
       browser.await("window.posted");
       assertThat(server.store.value(Bytes.utf8("victim"))).contains(Bytes.utf8("alive"));

@@ -309,15 +309,14 @@ final class FakeAdmin implements ClusterAdmin {
     }
     progress.update("data-0", "n1", 3 << 20);
     // On a thread of nobody's: the port names no executor.
-    return hashed.thenApplyAsync(
-        done ->
-            List.of(
-                new GroupCheck(
-                    "data-0",
-                    7,
-                    List.of(
-                        new GroupCheck.ReplicaHash("n1", Optional.of("ab"), 5, ""),
-                        new GroupCheck.ReplicaHash("n2", Optional.empty(), 0, "unreachable")))));
+    return hashed.thenApplyAsync(done ->
+        List.of(
+            new GroupCheck(
+                "data-0",
+                7,
+                List.of(
+                    new GroupCheck.ReplicaHash("n1", Optional.of("ab"), 5, ""),
+                    new GroupCheck.ReplicaHash("n2", Optional.empty(), 0, "unreachable")))));
   }
 
   @Override

@@ -68,10 +68,9 @@ final class FakeTreeStore implements TreeStore {
   public CompletableFuture<Replicated<TreeResult.Trees>> list(
       int slot, TreeQuery.ListTrees query, RequestOptions options) {
     return query(query, options)
-        .thenApply(
-            found ->
-                new Replicated<>(
-                    (TreeResult.Trees) found.value(), found.appliedIndex(), found.stale()));
+        .thenApply(found ->
+            new Replicated<>(
+                (TreeResult.Trees) found.value(), found.appliedIndex(), found.stale()));
   }
 
   private synchronized CompletableFuture<Replicated<TreeResult>> complete(

@@ -338,11 +338,10 @@ class HostileInputTest {
       }
       Optional<Response> response = client.read(one.request().startsWith("HEAD"));
       assertThat(one.statuses()).contains(response.map(Response::status).orElse(CLOSED));
-      response.ifPresent(
-          found -> {
-            assertThat(found.header("Error")).startsWith(one.error());
-            assertThat(found.text()).doesNotContain("Exception", "io.raftwood", "undertow");
-          });
+      response.ifPresent(found -> {
+        assertThat(found.header("Error")).startsWith(one.error());
+        assertThat(found.text()).doesNotContain("Exception", "io.raftwood", "undertow");
+      });
       if (one.usable()) {
         assertThat(client.ask("GET", "/get?key=a").text()).isEqualTo("value");
       } else {

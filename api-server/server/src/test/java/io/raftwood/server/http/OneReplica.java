@@ -121,10 +121,8 @@ final class OneReplica implements GroupClient, Transactions {
       Supplier<Optional<String>> owner, Transaction transaction, RequestOptions options) {
     Bytes payload = TransactionCodec.encode(transaction);
     return apply(new Command(Family.TRANSACTION.id(), options.idempotencyKey(), payload))
-        .thenApply(
-            done ->
-                new Replicated<>(
-                    TransactionCodec.result(done.value()), done.appliedIndex(), false));
+        .thenApply(done ->
+            new Replicated<>(TransactionCodec.result(done.value()), done.appliedIndex(), false));
   }
 
   private synchronized CompletableFuture<Replicated<Bytes>> apply(Command command) {

@@ -94,9 +94,8 @@ record RecordedExchange(
   private static String expanded(String text) {
     return REPEATED
         .matcher(text)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(match.group(1).repeat(Integer.parseInt(match.group(2)))));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(match.group(1).repeat(Integer.parseInt(match.group(2)))));
   }
 
   /** Base64, perhaps repeated. */

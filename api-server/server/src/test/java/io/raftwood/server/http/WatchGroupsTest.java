@@ -136,12 +136,11 @@ class WatchGroupsTest {
       try (WatchClient client = new WatchClient(server, "/watch")) {
         cursor = client.next().getString("cursor");
       }
-      stores.forEach(
-          (group, store) -> {
-            RecordId id = RecordId.key(Bytes.utf8(nameIn(group, "key")));
-            store.transact(
-                Collections.nCopies(20, new KvCommand.Put(id, Bytes.wrap(new byte[5000]), 0, 0)));
-          });
+      stores.forEach((group, store) -> {
+        RecordId id = RecordId.key(Bytes.utf8(nameIn(group, "key")));
+        store.transact(
+            Collections.nCopies(20, new KvCommand.Put(id, Bytes.wrap(new byte[5000]), 0, 0)));
+      });
       for (int connection = 0; connection < 4; connection++) {
         try (WatchClient client = new WatchClient(server, "/watch?from=" + cursor)) {
           for (int line = 1; line <= 10; line++) {

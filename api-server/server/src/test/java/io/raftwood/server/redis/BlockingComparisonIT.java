@@ -202,9 +202,8 @@ class BlockingComparisonIT {
 
   private String[] expand(String template) {
     return Stream.of(template.split(" "))
-        .map(
-            argument ->
-                argument.equals("$v") ? "" + ++values : PARTS.getOrDefault(argument, argument))
+        .map(argument ->
+            argument.equals("$v") ? "" + ++values : PARTS.getOrDefault(argument, argument))
         .map(choices -> choices.split(" ", 0))
         .map(choices -> choices[random.nextInt(choices.length)])
         .toArray(String[]::new);

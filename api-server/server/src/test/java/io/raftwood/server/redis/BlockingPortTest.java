@@ -160,16 +160,15 @@ class BlockingPortTest {
   void anElementGoesBackIfItsClientHasLeftUnnoticed(String lastRequest) throws IOException {
     admin.ask("RPUSH", "q", "a");
     try (RespClient client = connect("anna")) {
-      cluster.nextTake(
-          take ->
-              () -> {
-                try {
-                  client.send(lastRequest).endInput();
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-                return take.get();
-              });
+      cluster.nextTake(take ->
+          () -> {
+            try {
+              client.send(lastRequest).endInput();
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+            return take.get();
+          });
       // A read of this size leaves the connection no fair turn.
       assertThat(client.send(request("BLPOP", "q", "x".repeat(20_000), "0")).rest()).isEmpty();
     }

@@ -85,11 +85,10 @@ class DatabaseIsolationTest {
     // With the channels of all notifications, only its databases keep it from those of others.
     server.http.confineToChannels("shop", "own*,__key*");
     FOREIGN.forEach(database -> fill(database, SECRET));
-    server.http.redis.onEvents(
-        events ->
-            events.stream()
-                .filter(DatabaseIsolationTest::isForeign)
-                .forEach(event -> foreignEvents.incrementAndGet()));
+    server.http.redis.onEvents(events ->
+        events.stream()
+            .filter(DatabaseIsolationTest::isForeign)
+            .forEach(event -> foreignEvents.incrementAndGet()));
     neighbour = server.connect();
     neighbour.ask("HELLO", "2", "AUTH", "root", "p", "SETNAME", SECRET);
     neighbour.ask("SUBSCRIBE", "__keyspace@2__:" + SECRET);

@@ -135,19 +135,17 @@ class FlushAuditTest {
 
   @Test
   void anUnknownOutcomeIsLoggedAsSuch() throws IOException {
-    serve(
-        (command, options) ->
-            CompletableFuture.failedFuture(new OutcomeUnknownException("no reply")));
+    serve((command, options) ->
+        CompletableFuture.failedFuture(new OutcomeUnknownException("no reply")));
     assertThat(run("shop", "FLUSHDB", SCRIPT))
         .isEqualTo("1 flushdb outcome-unknown shop; 1 eval outcome-unknown shop");
   }
 
   @Test
   void aPartialFlushIsNoRefusal() throws IOException {
-    serve(
-        (command, options) ->
-            CompletableFuture.completedFuture(
-                new Replicated<>(RedisErrors.partialFlush("no leader"), -1, false)));
+    serve((command, options) ->
+        CompletableFuture.completedFuture(
+            new Replicated<>(RedisErrors.partialFlush("no leader"), -1, false)));
     assertThat(run("shop", "FLUSHDB")).isEqualTo("1 flushdb partial shop");
   }
 }

@@ -63,12 +63,10 @@ class FunctionComparisonIT {
       return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
           .lines()
           .filter(line -> !line.startsWith("--") && (ofRedis7 || !line.startsWith("7 ")))
-          .map(
-              line ->
-                  line.replaceFirst(
-                              "^(?:7 )?L\\b(.*)", "FUNCTION LOAD REPLACE \"#!lua name=l\\\\n$1\"")
-                          .replaceAll("R([({])", "redis.register_function$1")
-                      + "\r\n")
+          .map(line ->
+              line.replaceFirst("^(?:7 )?L\\b(.*)", "FUNCTION LOAD REPLACE \"#!lua name=l\\\\n$1\"")
+                      .replaceAll("R([({])", "redis.register_function$1")
+                  + "\r\n")
           .toList();
     }
   }

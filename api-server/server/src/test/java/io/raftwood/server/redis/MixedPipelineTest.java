@@ -125,10 +125,9 @@ class MixedPipelineTest {
             "RENAME # k1");
     SplittableRandom random = new SplittableRandom(1);
     List<String> calls =
-        Stream.generate(
-                () ->
-                    forms.get(random.nextInt(forms.size())).replace("#", "k" + random.nextInt(4))
-                        + "\r\n")
+        Stream.generate(() ->
+                forms.get(random.nextInt(forms.size())).replace("#", "k" + random.nextInt(4))
+                    + "\r\n")
             .limit(3_000)
             .toList();
     StringBuilder oneByOne = new StringBuilder();

@@ -109,10 +109,9 @@ class RdbCommandsTest {
 
   @Test
   void theWholeFileIsSentEvenIfRepliesAreOff() throws IOException {
-    server.serveSync(
-        reply ->
-            new PrintStream(reply.beginFile(6, () -> {}), true, StandardCharsets.UTF_8)
-                .print("file\r\n"));
+    server.serveSync(reply ->
+        new PrintStream(reply.beginFile(6, () -> {}), true, StandardCharsets.UTF_8)
+            .print("file\r\n"));
     client.ask("AUTH", "pd");
     assertThat(client.send("CLIENT REPLY OFF\r\nSET k v\r\nSYNC\r\n").line()).startsWith("$6");
     assertThat(client.line()).startsWith("file");
@@ -121,15 +120,14 @@ class RdbCommandsTest {
   @Test
   void oneFileIsSentAtATimeUntilItsClientLeaves() throws IOException {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
-    server.serveSync(
-        reply -> {
-          try (PrintStream file =
-              new PrintStream(reply.beginFile(1L << 40, () -> {}), false, StandardCharsets.UTF_8)) {
-            Stream.generate(() -> new byte[1 << 16]).forEach(file::writeBytes);
-          } finally {
-            stopped.complete(null);
-          }
-        });
+    server.serveSync(reply -> {
+      try (PrintStream file =
+          new PrintStream(reply.beginFile(1L << 40, () -> {}), false, StandardCharsets.UTF_8)) {
+        Stream.generate(() -> new byte[1 << 16]).forEach(file::writeBytes);
+      } finally {
+        stopped.complete(null);
+      }
+    });
     try (RespClient first = server.connect()) {
       first.ask("AUTH", "pd");
       assertThat(first.send("SYNC\r\n").line()).startsWith("$" + (1L << 40));

@@ -55,10 +55,9 @@ class RedisFuzzTargetTest {
         .extracting(CommandSignature::name)
         .filteredOn(name -> name.matches("x.*|b?(l|rp).*") && !name.equals("lcs"))
         .hasSizeGreaterThan(30)
-        .allMatch(
-            name ->
-                FuzzInput.SHAPES.stream()
-                    .anyMatch(shape -> shape.startsWith(name.replace('|', ' ') + " ")));
+        .allMatch(name ->
+            FuzzInput.SHAPES.stream()
+                .anyMatch(shape -> shape.startsWith(name.replace('|', ' ') + " ")));
   }
 
   @Test

@@ -156,11 +156,10 @@ public final class TestRedis implements AutoCloseable {
             .findAny()
             .orElseThrow()
             .executor();
-    thread.execute(
-        () -> {
-          begun.complete(null);
-          end.join();
-        });
+    thread.execute(() -> {
+      begun.complete(null);
+      end.join();
+    });
     begun.join();
   }
 
@@ -184,11 +183,10 @@ public final class TestRedis implements AutoCloseable {
   /** Stops on another thread, with more time for the clients than any test needs. */
   Future<Void> beginStop() {
     FutureTask<Void> stop =
-        new FutureTask<>(
-            () -> {
-              endpoint.stop(Duration.ofMinutes(2));
-              return null;
-            });
+        new FutureTask<>(() -> {
+          endpoint.stop(Duration.ofMinutes(2));
+          return null;
+        });
     new Thread(stop).start();
     return stop;
   }

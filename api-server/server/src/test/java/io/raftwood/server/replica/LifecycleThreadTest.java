@@ -16,14 +16,13 @@ class LifecycleThreadTest {
     Thread closer = Thread.currentThread();
     AtomicBoolean started = new AtomicBoolean();
     LifecycleThread lifecycle = new LifecycleThread("lifecycle");
-    lifecycle.execute(
-        () -> {
-          Await.until(
-              Duration.ofMinutes(1),
-              () -> "nobody waits",
-              () -> closer.getState() == Thread.State.TIMED_WAITING);
-          started.set(true);
-        });
+    lifecycle.execute(() -> {
+      Await.until(
+          Duration.ofMinutes(1),
+          () -> "nobody waits",
+          () -> closer.getState() == Thread.State.TIMED_WAITING);
+      started.set(true);
+    });
     lifecycle.close();
     assertThat(started).isTrue();
     assertThatThrownBy(() -> lifecycle.execute(() -> {}))

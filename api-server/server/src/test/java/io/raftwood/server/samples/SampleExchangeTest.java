@@ -43,11 +43,10 @@ class SampleExchangeTest {
     return running
         .get(address)
         .serve(request)
-        .thenApply(
-            response -> {
-              sent.addAll(SampleExchange.RESPONSE.decode(response));
-              return response;
-            });
+        .thenApply(response -> {
+          sent.addAll(SampleExchange.RESPONSE.decode(response));
+          return response;
+        });
   }
 
   @Test

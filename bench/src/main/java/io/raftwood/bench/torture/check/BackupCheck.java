@@ -31,10 +31,9 @@ public final class BackupCheck {
     }
     return IntStream.range(0, Math.max(acknowledged, found.size()))
         .filter(number -> !distinct.contains(link(number)))
-        .mapToObj(
-            number ->
-                "record %d is missing among %d; %d were acknowledged before the backup"
-                    .formatted(number, found.size(), acknowledged))
+        .mapToObj(number ->
+            "record %d is missing among %d; %d were acknowledged before the backup"
+                .formatted(number, found.size(), acknowledged))
         .findFirst();
   }
 }

@@ -30,25 +30,24 @@ public final class HealthCheck {
   /** The verdict on the responses from {@code from} to {@code end}; none if nothing was asked. */
   public synchronized Optional<CheckResult> result(String name, long onset, long from, long end) {
     List<String> wrong = new ArrayList<>();
-    responses.forEach(
-        (question, all) -> {
-          List<Response> judged =
-              all.stream().filter(one -> one.asked >= from && one.received <= end).toList();
-          List<Response> untrue = judged.stream().filter(one -> one.untruth.isPresent()).toList();
-          if (judged.isEmpty()) {
-            wrong.add(question + " gave no response");
-          } else if (!untrue.isEmpty()) {
-            wrong.add(
-                String.format(
-                    Locale.ROOT,
-                    "%s said '%s' after %.1f s, untrue in %d of %d responses",
-                    question,
-                    untrue.get(0).untruth.orElseThrow(),
-                    (untrue.get(0).asked - onset) / 1e9,
-                    untrue.size(),
-                    judged.size()));
-          }
-        });
+    responses.forEach((question, all) -> {
+      List<Response> judged =
+          all.stream().filter(one -> one.asked >= from && one.received <= end).toList();
+      List<Response> untrue = judged.stream().filter(one -> one.untruth.isPresent()).toList();
+      if (judged.isEmpty()) {
+        wrong.add(question + " gave no response");
+      } else if (!untrue.isEmpty()) {
+        wrong.add(
+            String.format(
+                Locale.ROOT,
+                "%s said '%s' after %.1f s, untrue in %d of %d responses",
+                question,
+                untrue.get(0).untruth.orElseThrow(),
+                (untrue.get(0).asked - onset) / 1e9,
+                untrue.size(),
+                judged.size()));
+      }
+    });
     CheckResult result =
         wrong.isEmpty()
             ? CheckResult.passed(name, "true at " + String.join(", ", responses.keySet()))

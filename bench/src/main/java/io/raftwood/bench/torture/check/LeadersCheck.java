@@ -27,10 +27,9 @@ public final class LeadersCheck {
     String name = "leaders: one for each term";
     return wrong
         .map(text -> CheckResult.failed(name, text))
-        .orElseGet(
-            () ->
-                CheckResult.passed(
-                    name, leaders.size() + " terms of " + groups.size() + " groups seen"));
+        .orElseGet(() ->
+            CheckResult.passed(
+                name, leaders.size() + " terms of " + groups.size() + " groups seen"));
   }
 
   /** The verdict on a run in which nothing happened that could depose a leader. */

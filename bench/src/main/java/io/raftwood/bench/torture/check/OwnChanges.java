@@ -90,11 +90,10 @@ public final class OwnChanges {
   public synchronized Optional<String> differenceOfState(List<WatchedChange> seen) {
     Map<String, WatchedChange> expected = state(certain);
     Map<String, WatchedChange> shown = state(seen);
-    possible.forEach(
-        one -> {
-          expected.remove(one.change.record());
-          shown.remove(one.change.record());
-        });
+    possible.forEach(one -> {
+      expected.remove(one.change.record());
+      shown.remove(one.change.record());
+    });
     for (Map.Entry<String, WatchedChange> one : expected.entrySet()) {
       WatchedChange other = shown.remove(one.getKey());
       if (other == null || !other.matches(one.getValue())) {

@@ -65,9 +65,8 @@ public final class ReplicaComparison {
 
   private static String shown(List<GroupHashes> groups) {
     return groups.stream()
-        .map(
-            group ->
-                group.group() + " at " + group.index() + " on " + group.hashes().size() + " nodes")
+        .map(group ->
+            group.group() + " at " + group.index() + " on " + group.hashes().size() + " nodes")
         .collect(Collectors.joining(", "));
   }
 }

@@ -70,9 +70,8 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
       values.putAll(Certificates.SETTINGS);
     }
     StringBuilder yaml = new StringBuilder("# Written by 'raftwood torture'.\n");
-    values.forEach(
-        (key, value) ->
-            yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));
+    values.forEach((key, value) ->
+        yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));
     Files.writeString(config(), yaml);
   }
 

@@ -186,14 +186,13 @@ public enum FaultKind {
     return Arrays.stream(values())
         .filter(kind -> kind.token().equals(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'"
-                        + word
-                        + "' is not a fault; there are "
-                        + Arrays.stream(values())
-                            .map(FaultKind::token)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'"
+                    + word
+                    + "' is not a fault; there are "
+                    + Arrays.stream(values())
+                        .map(FaultKind::token)
+                        .collect(Collectors.joining(", "))));
   }
 }

@@ -89,14 +89,12 @@ public final class FaultSchedule {
     FaultContext otherStrike = newStrike();
     Duration delay = between(0, LENGTH_MIN_MILLIS);
     Optional<Future<?>> beside =
-        other.map(
-            one ->
-                second.submit(
-                    () -> {
-                      Waits.pause(delay);
-                      run(one, otherStrike, time);
-                      return true;
-                    }));
+        other.map(one ->
+            second.submit(() -> {
+              Waits.pause(delay);
+              run(one, otherStrike, time);
+              return true;
+            }));
     run(kind, strike, time);
     if (beside.isPresent()) {
       join(beside.get());

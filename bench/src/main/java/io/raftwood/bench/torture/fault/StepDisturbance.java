@@ -100,17 +100,16 @@ final class StepDisturbance {
     String outcome = DamageFaults.replace(cluster, node);
     List<MatchResult> copies = log.find(COPY);
     terms(node)
-        .forEach(
-            (group, term) -> {
-              long snapshots =
-                  copies.stream()
-                      .filter(copy -> copy.group(1).equals(group))
-                      .map(MatchResult::group)
-                      .distinct()
-                      .count();
-              long elections = term - before.getOrDefault(group, 0L);
-              cluster.splits().copied(group + " on " + cluster.name(node), snapshots, elections);
-            });
+        .forEach((group, term) -> {
+          long snapshots =
+              copies.stream()
+                  .filter(copy -> copy.group(1).equals(group))
+                  .map(MatchResult::group)
+                  .distinct()
+                  .count();
+          long elections = term - before.getOrDefault(group, 0L);
+          cluster.splits().copied(group + " on " + cluster.name(node), snapshots, elections);
+        });
     return outcome;
   }
 

@@ -86,33 +86,31 @@ final class Probes implements AutoCloseable {
 
   private void serve(String probe, ServiceCheck check, Request request) {
     check.expect(probe);
-    repeat(
-        () -> {
-          Optional<String> failure;
-          try {
-            failure = request.send();
-          } catch (IOException e) {
-            failure = Optional.of(e.toString());
-          }
-          if (!threads.isShutdown()) {
-            failure.ifPresentOrElse(
-                why -> check.failed(probe, why), () -> check.succeeded(probe, timeline.now()));
-          }
-        });
+    repeat(() -> {
+      Optional<String> failure;
+      try {
+        failure = request.send();
+      } catch (IOException e) {
+        failure = Optional.of(e.toString());
+      }
+      if (!threads.isShutdown()) {
+        failure.ifPresentOrElse(
+            why -> check.failed(probe, why), () -> check.succeeded(probe, timeline.now()));
+      }
+    });
   }
 
   private void ask(String question, HealthCheck check, Request request) {
     check.expect(question);
-    repeat(
-        () -> {
-          long asked = timeline.now();
-          try {
-            Optional<String> untruth = request.send();
-            check.saw(question, asked, timeline.now(), untruth);
-          } catch (IOException e) {
-            // Silence is no untruth, but the check demands some response.
-          }
-        });
+    repeat(() -> {
+      long asked = timeline.now();
+      try {
+        Optional<String> untruth = request.send();
+        check.saw(question, asked, timeline.now(), untruth);
+      } catch (IOException e) {
+        // Silence is no untruth, but the check demands some response.
+      }
+    });
   }
 
   private void repeat(Runnable probe) {

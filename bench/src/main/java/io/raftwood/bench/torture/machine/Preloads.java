@@ -92,9 +92,7 @@ public final class Preloads {
   }
 
   private static void add(Map<String, String> variables, Map<String, String> all) {
-    variables.forEach(
-        (name, value) ->
-            all.merge(
-                name, value, (one, other) -> name.equals(VARIABLE) ? one + ":" + other : one));
+    variables.forEach((name, value) ->
+        all.merge(name, value, (one, other) -> name.equals(VARIABLE) ? one + ":" + other : one));
   }
 }

@@ -90,14 +90,13 @@ final class TimelinePicture {
       label(group);
       reigns.stream()
           .filter(reign -> reign.group().equals(group))
-          .forEach(
-              reign ->
-                  box(
-                      reign.start(),
-                      reign.end(),
-                      top,
-                      NODE_COLOURS[Math.floorMod(number(reign.node()) - 1, NODE_COLOURS.length)],
-                      reign.node() + " in term " + reign.term()));
+          .forEach(reign ->
+              box(
+                  reign.start(),
+                  reign.end(),
+                  top,
+                  NODE_COLOURS[Math.floorMod(number(reign.node()) - 1, NODE_COLOURS.length)],
+                  reign.node() + " in term " + reign.term()));
       top += ROW;
     }
     top += 6;

@@ -166,11 +166,10 @@ public final class CensusWorkload implements Workload {
 
     private boolean count(WorkloadClient session) {
       Optional<Integer> count = kind.count(session, owner);
-      count.ifPresent(
-          names ->
-              counts.expect(
-                  names == present.size(),
-                  kind.series(owner) + " has " + present.size() + " names, not " + names));
+      count.ifPresent(names ->
+          counts.expect(
+              names == present.size(),
+              kind.series(owner) + " has " + present.size() + " names, not " + names));
       return count.isPresent();
     }
 

@@ -118,9 +118,8 @@ final class ObjectOperations {
     if (!both.get(1).equals(found.isEmpty() ? 0L : 1L)) {
       faults.add("DEL " + object.name() + " answered " + both.get(1) + " with " + found);
     }
-    removals.forEach(
-        (element, removal) ->
-            removal.complete(found.containsKey(element) ? DONE : new OperationOutcome.Absent()));
+    removals.forEach((element, removal) ->
+        removal.complete(found.containsKey(element) ? DONE : new OperationOutcome.Absent()));
     return true;
   }
 

@@ -88,9 +88,8 @@ final class PipelinesWorkload implements Workload {
     }
     pipelines.add(
         violation(replies)
-            .map(
-                what ->
-                    "n%d, from key %d down: %s: %s".formatted(node + 1, newest, what, replies)));
+            .map(what ->
+                "n%d, from key %d down: %s: %s".formatted(node + 1, newest, what, replies)));
     return true;
   }
 

@@ -124,10 +124,8 @@ public final class PubSubWorkload implements Workload {
     Map<String, Append> sent =
         shared.history().stream().filter(Append::change).collect(toMap(Append::piece, one -> one));
     Map<String, List<Append>> committed = new HashMap<>();
-    lists.forEach(
-        (channel, list) ->
-            committed.put(
-                channel, list.stream().filter(sent::containsKey).map(sent::get).toList()));
+    lists.forEach((channel, list) ->
+        committed.put(channel, list.stream().filter(sent::containsKey).map(sent::get).toList()));
     committed.put(PLAIN, plain.history().stream().filter(Append::known).toList());
     return committed;
   }

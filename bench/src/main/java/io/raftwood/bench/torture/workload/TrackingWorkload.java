@@ -109,11 +109,10 @@ public final class TrackingWorkload implements Workload {
     for (CachingClient client : stillOpen) {
       client
           .cache()
-          .forEach(
-              (key, value) ->
-                  findings.expect(
-                      value.equals(stored.get(key)),
-                      "%s has %s for %s, not %s".formatted(client, value, key, stored.get(key))));
+          .forEach((key, value) ->
+              findings.expect(
+                  value.equals(stored.get(key)),
+                  "%s has %s for %s, not %s".formatted(client, value, key, stored.get(key))));
     }
   }
 

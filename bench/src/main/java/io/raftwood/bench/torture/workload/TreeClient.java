@@ -204,12 +204,11 @@ final class TreeClient implements Workload.Client {
             node, "seek", false, Optional.empty(), "tree_id", TreeWorkload.TREE, "key", key);
     JSONArray beside = response.ok() ? response.envelope().getJSONArray("data") : new JSONArray();
     boolean exact = response.envelope().getBooleanValue("exact");
-    probes.forEach(
-        (one, probe) ->
-            probe.complete(
-                beside.size() == 2
-                    ? probed(one, key, exact, beside.getString(0), beside.getString(1))
-                    : new OperationOutcome.Failed()));
+    probes.forEach((one, probe) ->
+        probe.complete(
+            beside.size() == 2
+                ? probed(one, key, exact, beside.getString(0), beside.getString(1))
+                : new OperationOutcome.Failed()));
     if (beside.size() == 2) {
       boolean before = beside.getString(0).compareTo(key) < 0;
       String next = beside.getString(1);
@@ -282,11 +281,8 @@ final class TreeClient implements Workload.Client {
             "consistency",
             consistency);
     Optional<Long> value = response.ok() ? response.data().map(Long::parseLong) : Optional.empty();
-    value.ifPresent(
-        now ->
-            notes
-                .numbers()
-                .add(Observation.of(TreeWorkload.NUMBER, false, start, session.now(), now)));
+    value.ifPresent(now ->
+        notes.numbers().add(Observation.of(TreeWorkload.NUMBER, false, start, session.now(), now)));
     return value;
   }
 

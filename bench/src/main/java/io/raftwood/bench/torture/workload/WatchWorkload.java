@@ -147,12 +147,11 @@ public final class WatchWorkload implements Workload {
     Map<String, List<WatchedChange>> all = new HashMap<>();
     written.keySet().forEach(prefix -> all.put(prefix, new ArrayList<>()));
     for (WatchedChange change : seen) {
-      all.forEach(
-          (prefix, changes) -> {
-            if (change.equals(WatchedChange.GONE) || change.what().contains("/" + prefix)) {
-              changes.add(change);
-            }
-          });
+      all.forEach((prefix, changes) -> {
+        if (change.equals(WatchedChange.GONE) || change.what().contains("/" + prefix)) {
+          changes.add(change);
+        }
+      });
     }
     return all;
   }

@@ -52,14 +52,13 @@ class LargeWorkloadTest {
       String firstError, int secondVersion, Function<List<String>, String> read)
       throws IOException {
     try (LoopbackServer node =
-        new LoopbackServer(
-            request -> {
-              if (request.startsWith("GET")) {
-                return puts.size() < 2 ? error("no-quorum") : read.apply(puts);
-              }
-              puts.add(request.substring(request.indexOf("\r\n\r\n") + 4));
-              return puts.size() < 2 ? error(firstError) : ok(secondVersion, "");
-            })) {
+        new LoopbackServer(request -> {
+          if (request.startsWith("GET")) {
+            return puts.size() < 2 ? error("no-quorum") : read.apply(puts);
+          }
+          puts.add(request.substring(request.indexOf("\r\n\r\n") + 4));
+          return puts.size() < 2 ? error(firstError) : ok(secondVersion, "");
+        })) {
       Endpoints endpoints =
           new Endpoints(List.of(node.address()), Duration.ofSeconds(30), new Timeline(), 7);
       LargeWorkload workload = new LargeWorkload();

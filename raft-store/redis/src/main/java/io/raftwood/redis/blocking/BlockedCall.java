@@ -137,10 +137,9 @@ public final class BlockedCall {
       reply(TOO_MANY_KEYS);
     } else if (!endsEarly()) {
       NodeWaits.Wait entered =
-          wait.orElseGet(
-              () ->
-                  new NodeWaits.Wait(
-                      node.nextId(), sinceNanos, call.awaited(), call.isOrdered(), new News()));
+          wait.orElseGet(() ->
+              new NodeWaits.Wait(
+                  node.nextId(), sinceNanos, call.awaited(), call.isOrdered(), new News()));
       wait = Optional.of(entered);
       idle.set(true);
       node.addWait(entered, keys, caller.executor());
@@ -318,14 +317,13 @@ public final class BlockedCall {
 
     @Override
     public boolean woken(Runnable sent) {
-      return whenIdle(
-          () -> {
-            try {
-              attempt();
-            } finally {
-              sent.run();
-            }
-          });
+      return whenIdle(() -> {
+        try {
+          attempt();
+        } finally {
+          sent.run();
+        }
+      });
     }
 
     /** A call that is not idle updates the leader itself when its request ends. */
@@ -347,16 +345,14 @@ public final class BlockedCall {
     var unused =
         caller
             .execute(command)
-            .whenComplete(
-                (done, failure) ->
-                    onThread(
-                        () -> {
-                          if (failure == null) {
-                            then.accept(done.value());
-                          } else {
-                            failed.accept(Futures.cause(failure));
-                          }
-                        }));
+            .whenComplete((done, failure) ->
+                onThread(() -> {
+                  if (failure == null) {
+                    then.accept(done.value());
+                  } else {
+                    failed.accept(Futures.cause(failure));
+                  }
+                }));
   }
 
   private Future<?> later(long millis, Runnable step) {

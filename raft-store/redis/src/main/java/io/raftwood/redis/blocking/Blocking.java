@@ -100,12 +100,11 @@ public final class Blocking implements PeerService {
     tickScheduled.set(false);
     tasks.executeLong(led::tick);
     tasks.executeLong(waits::tick);
-    tasks.executeLong(
-        () -> {
-          if (!led.isIdle() || !waits.isIdle() || !receipts.isSettled()) {
-            scheduleTick();
-          }
-        });
+    tasks.executeLong(() -> {
+      if (!led.isIdle() || !waits.isIdle() || !receipts.isSettled()) {
+        scheduleTick();
+      }
+    });
     if (!receipts.isSettled()) {
       receipts.settleOverdue();
       var unused = schedule(NodeReceipts.OVERDUE.toMillis(), receipts::settleOverdue);
@@ -149,11 +148,10 @@ public final class Blocking implements PeerService {
       groupOf(List.of(push.key()))
           .flatMap(host::led)
           .filter(replica -> !replica.isOverloaded())
-          .ifPresent(
-              replica -> {
-                gathers.computeIfAbsent(replica.group(), group -> replica.gather());
-                byGroup.computeIfAbsent(replica.group(), group -> new ArrayList<>()).add(push);
-              });
+          .ifPresent(replica -> {
+            gathers.computeIfAbsent(replica.group(), group -> replica.gather());
+            byGroup.computeIfAbsent(replica.group(), group -> new ArrayList<>()).add(push);
+          });
     }
     try {
       return send.get();

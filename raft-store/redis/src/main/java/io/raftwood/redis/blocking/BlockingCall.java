@@ -67,13 +67,12 @@ public record BlockingCall(
         inGroup ? Effect.MOVES : Effect.READS,
         timeoutMillis,
         IntStream.range(0, read.keys().size())
-            .mapToObj(
-                i ->
-                    new Awaited(
-                        command.invocation().database(),
-                        read.keys().get(i),
-                        inGroup ? Awaited.Kind.GROUP_ENTRY : Awaited.Kind.ENTRY,
-                        read.reader().map(StreamRead.Reader::group).orElse(read.awaitedAfter(i))))
+            .mapToObj(i ->
+                new Awaited(
+                    command.invocation().database(),
+                    read.keys().get(i),
+                    inGroup ? Awaited.Kind.GROUP_ENTRY : Awaited.Kind.ENTRY,
+                    read.reader().map(StreamRead.Reader::group).orElse(read.awaitedAfter(i))))
             // Sorted, repetitions are found without hashing a long group name once for each key.
             .sorted()
             .distinct()

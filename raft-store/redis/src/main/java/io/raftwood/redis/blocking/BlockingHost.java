@@ -78,13 +78,12 @@ public record BlockingHost(
   CompletableFuture<Bytes> send(String node, WaitMessage message) {
     return locator
         .raftAddressOf(node)
-        .map(
-            address ->
-                transport.call(
-                    address,
-                    PeerMessageKind.WAITS,
-                    WaitMessage.LAYOUT.encode(message),
-                    MESSAGE_TIMEOUT))
+        .map(address ->
+            transport.call(
+                address,
+                PeerMessageKind.WAITS,
+                WaitMessage.LAYOUT.encode(message),
+                MESSAGE_TIMEOUT))
         .orElseGet(
             () -> CompletableFuture.failedFuture(new IllegalStateException(node + " is unknown")));
   }
@@ -115,11 +114,10 @@ public record BlockingHost(
       RaftGroup replica, Invocation query, Executor executor) {
     // A brief query needs no snapshot, for which the tablet would flush its buffered rows.
     return readBriefly(replica, query, executor)
-        .thenCompose(
-            reply ->
-                reply.isPresent()
-                    ? CompletableFuture.completedFuture(reply)
-                    : ask(replica, query, executor));
+        .thenCompose(reply ->
+            reply.isPresent()
+                ? CompletableFuture.completedFuture(reply)
+                : ask(replica, query, executor));
   }
 
   /** Like {@link #read}, but also empty if the query is too long for an I/O thread. */

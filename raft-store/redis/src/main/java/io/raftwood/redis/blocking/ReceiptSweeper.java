@@ -34,24 +34,22 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
       var unused =
           host.led(group.name())
               .map(replica -> BlockingHost.read(replica, query, thread))
-              .map(
-                  read ->
-                      read.thenAccept(
-                          reply -> Blocking.logged(() -> sweep(group, owners(reply))).run()));
+              .map(read ->
+                  read.thenAccept(
+                      reply -> Blocking.logged(() -> sweep(group, owners(reply))).run()));
     }
   }
 
   private void sweep(KvGroups.Group group, Map<ReceiptOwner, Long> owners) {
-    owners.forEach(
-        (owner, receipts) -> {
-          boolean restarted =
-              owners.keySet().stream().filter(any -> any.node().equals(owner.node())).count() > 1;
-          if (isRemoved(owner)) {
-            reclaim(group, owner, true);
-          } else if (receipts > 0 || restarted) {
-            ask(group, owner, receipts);
-          }
-        });
+    owners.forEach((owner, receipts) -> {
+      boolean restarted =
+          owners.keySet().stream().filter(any -> any.node().equals(owner.node())).count() > 1;
+      if (isRemoved(owner)) {
+        reclaim(group, owner, true);
+      } else if (receipts > 0 || restarted) {
+        ask(group, owner, receipts);
+      }
+    });
   }
 
   private static Map<ReceiptOwner, Long> owners(Optional<RedisReply> reply) {
@@ -98,10 +96,9 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
     Command command = Command.of(Family.REDIS.id(), InvocationCodec.encode(reclaim));
     var unused =
         host.led(group.name())
-            .map(
-                replica ->
-                    replica.propose(
-                        command.routedBy(replica.ownership().epoch()),
-                        Deadline.after(BlockingHost.MESSAGE_TIMEOUT)));
+            .map(replica ->
+                replica.propose(
+                    command.routedBy(replica.ownership().epoch()),
+                    Deadline.after(BlockingHost.MESSAGE_TIMEOUT)));
   }
 }

@@ -232,13 +232,12 @@ final class WaitQueues {
     queues.getOrDefault(name, Map.of()).entrySet().stream()
         .filter(queue -> queue.getKey().kind() == push.kind())
         .limit(BACKLOG)
-        .forEach(
-            queue ->
-                wakeInOrder(
-                    queue.getValue(),
-                    Math.min(push.elements(), BACKLOG),
-                    0,
-                    giveTurns(woken, nowNanos)));
+        .forEach(queue ->
+            wakeInOrder(
+                queue.getValue(),
+                Math.min(push.elements(), BACKLOG),
+                0,
+                giveTurns(woken, nowNanos)));
     woken.forEach(wait -> wait.doubtful = !push.certain());
     return woken;
   }

@@ -58,21 +58,19 @@ public final class DatabaseCodec {
   /** Like {@link RedisReadCodec#isLong}, for a query of any database. */
   public static boolean isLong(Bytes query) {
     return unwrap(query)
-        .map(
-            inner ->
-                inner.family() == Family.KV.id()
-                    ? KvQueryCodec.isLong(inner.payload())
-                    : RedisReadCodec.isLong(inner.payload()))
+        .map(inner ->
+            inner.family() == Family.KV.id()
+                ? KvQueryCodec.isLong(inner.payload())
+                : RedisReadCodec.isLong(inner.payload()))
         .orElseGet(() -> query.equals(SIZES) || RedisReadCodec.isLong(query));
   }
 
   /** Like {@link RedisReadCodec#readsMoreThanItReplies}, for a query of any database. */
   public static boolean readsMoreThanItReplies(Bytes query) {
     return unwrap(query)
-        .map(
-            inner ->
-                inner.family() == Family.REDIS.id()
-                    && RedisReadCodec.readsMoreThanItReplies(inner.payload()))
+        .map(inner ->
+            inner.family() == Family.REDIS.id()
+                && RedisReadCodec.readsMoreThanItReplies(inner.payload()))
         .orElseGet(() -> RedisReadCodec.readsMoreThanItReplies(query));
   }
 

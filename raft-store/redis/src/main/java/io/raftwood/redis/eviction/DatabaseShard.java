@@ -138,13 +138,12 @@ final class DatabaseShard {
     leavingBytes = inFlight.isCompletedExceptionally() ? 0 : batch.bytes();
     leavingObjects = batch.objects();
     inFlight = propose(replica, batch.victims());
-    return inFlight.thenApply(
-        evicted -> {
-          if (evicted > 0 && batch.bytes() < wanted) {
-            host.hurry();
-          }
-          return evicted;
-        });
+    return inFlight.thenApply(evicted -> {
+      if (evicted > 0 && batch.bytes() < wanted) {
+        host.hurry();
+      }
+      return evicted;
+    });
   }
 
   /** The limit is confirmed after the choice, so no key goes that was written after its end. */
@@ -155,10 +154,9 @@ final class DatabaseShard {
             .toCommand()
             .routedBy(id.ownership().epoch());
     return host.limits(ReadConsistency.LINEARIZABLE)
-        .thenCompose(
-            limits ->
-                limits.get(id.database()).equals(id.limit())
-                    ? replica.log().apply(command).thenApply(Eviction.RESULT::decode)
-                    : CompletableFuture.completedFuture(0L));
+        .thenCompose(limits ->
+            limits.get(id.database()).equals(id.limit())
+                ? replica.log().apply(command).thenApply(Eviction.RESULT::decode)
+                : CompletableFuture.completedFuture(0L));
   }
 }

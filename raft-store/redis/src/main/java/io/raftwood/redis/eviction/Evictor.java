@@ -86,16 +86,14 @@ public final class Evictor {
     allocate(limits.stream().anyMatch(DatabaseLimit::evicts), memory);
     tick(reads.isPresent() ? groups : List.of(), nanos);
     Map<DatabaseShard.Id, EvictionHost.Replica> led = led(limits, groups);
-    shards.forEach(
-        (id, shard) -> {
-          if (!led.containsKey(id)) {
-            shard.release();
-          }
-        });
+    shards.forEach((id, shard) -> {
+      if (!led.containsKey(id)) {
+        shard.release();
+      }
+    });
     shards.keySet().retainAll(led.keySet());
-    led.forEach(
-        (id, replica) ->
-            shards.computeIfAbsent(id, key -> new DatabaseShard(key, host)).measure(replica));
+    led.forEach((id, replica) ->
+        shards.computeIfAbsent(id, key -> new DatabaseShard(key, host)).measure(replica));
     for (int left = inbox.size(); left > 0; left--) {
       Bytes report = inbox.remove();
       inboxBytes.release(report.length());
@@ -201,11 +199,10 @@ public final class Evictor {
                   board,
                   new VictimPool.Uses(reads.get(), clocks.get(id.group())),
                   heapBytes / 4 / shards.size())
-              .thenAccept(
-                  keys -> {
-                    evicted.addAndGet(id.database(), keys);
-                    unreported.addAndGet(keys);
-                  });
+              .thenAccept(keys -> {
+                evicted.addAndGet(id.database(), keys);
+                unreported.addAndGet(keys);
+              });
     } else if (!warned) {
       warned = true;
       LOG.warn(

@@ -150,11 +150,8 @@ final class KeySampler {
           row.equals(RecordLocation.BY_NAME)
               ? RecordLocation.row(rows, RowKeys.named(id))
               : Optional.of(RecordLocation.withoutValue(rows, id, row));
-      string.ifPresent(
-          found ->
-              add(
-                  new Key(id.name(), found.modRevision(), found.valueLength()),
-                  found.expiryMillis()));
+      string.ifPresent(found ->
+          add(new Key(id.name(), found.modRevision(), found.valueLength()), found.expiryMillis()));
     }
   }
 

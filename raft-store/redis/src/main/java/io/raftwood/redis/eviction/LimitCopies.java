@@ -37,10 +37,9 @@ final class LimitCopies {
   /** It is this node's replica of the meta group that may be behind. */
   private CompletableFuture<?> propose(EvictionHost.Replica replica) {
     return host.limits(ReadConsistency.LINEARIZABLE)
-        .thenCompose(
-            limits ->
-                replica
-                    .log()
-                    .apply(KeyLimitMachine.command(limits).routedBy(replica.ownership().epoch())));
+        .thenCompose(limits ->
+            replica
+                .log()
+                .apply(KeyLimitMachine.command(limits).routedBy(replica.ownership().epoch())));
   }
 }

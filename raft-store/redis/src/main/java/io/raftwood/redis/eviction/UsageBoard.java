@@ -74,12 +74,11 @@ public final class UsageBoard {
     for (Map<String, Heard> parts : databases) {
       parts
           .values()
-          .removeIf(
-              heard ->
-                  !limits.get(heard.part().database()).isSet()
-                      || nanos - heard.nanos() > VALIDITY.toNanos()
-                      || heard.part().slotEpoch()
-                          < epochs.getOrDefault(heard.part().group(), Integer.MAX_VALUE));
+          .removeIf(heard ->
+              !limits.get(heard.part().database()).isSet()
+                  || nanos - heard.nanos() > VALIDITY.toNanos()
+                  || heard.part().slotEpoch()
+                      < epochs.getOrDefault(heard.part().group(), Integer.MAX_VALUE));
     }
   }
 

@@ -100,10 +100,9 @@ final class VictimPool {
       rest = sample.isPresent() && keys.isEmpty() ? REST_ROUNDS : 0;
       keys.stream()
           .filter(key -> !chosen.contains(key.name()))
-          .map(
-              key ->
-                  new Candidate(
-                      key, Math.max(uses.clock().timeOf(key.modRevision()), lastRead(key, uses))))
+          .map(key ->
+              new Candidate(
+                  key, Math.max(uses.clock().timeOf(key.modRevision()), lastRead(key, uses))))
           .sorted(
               Comparator.comparingLong(Candidate::lastUse)
                   .thenComparingLong(one -> one.key().modRevision()))

@@ -115,13 +115,12 @@ public record JsonOrder(int level) {
     if (value.kind() == Kind.NUMBER) {
       return value
           .integer()
-          .orElseGet(
-              () ->
-                  value
-                      .whole()
-                      .filter(JsonValue::isUnsigned)
-                      .map(unsigned -> unsigned.longValue() * GOLDEN_RATIO)
-                      .orElseGet(() -> Double.doubleToLongBits(value.number() + 0.0)));
+          .orElseGet(() ->
+              value
+                  .whole()
+                  .filter(JsonValue::isUnsigned)
+                  .map(unsigned -> unsigned.longValue() * GOLDEN_RATIO)
+                  .orElseGet(() -> Double.doubleToLongBits(value.number() + 0.0)));
     }
     if (!value.isContainer()) {
       return ObjectKeys.hash(value.text(), 0);

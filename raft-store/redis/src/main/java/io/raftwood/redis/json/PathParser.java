@@ -229,12 +229,11 @@ final class PathParser {
       if (take(operator)) {
         Operand right = operand();
         return (child, search) ->
-            search.releasing(
-                () ->
-                    holds(
-                        left.values(child, search, exact),
-                        operator,
-                        right.values(child, search, exact)));
+            search.releasing(() ->
+                holds(
+                    left.values(child, search, exact),
+                    operator,
+                    right.values(child, search, exact)));
       }
     }
     return (child, search) -> !left.values(child, search, false).isEmpty();

@@ -166,11 +166,10 @@ public final class CommandTable {
    */
   public static Optional<RedisCommand> parse(String name, List<Bytes> arguments, int database) {
     return find(name, arguments, FeatureLevel.NEWEST)
-        .map(
-            spec ->
-                name.equals("copy")
-                    ? DatabaseCommands.parseCopy(arguments, database)
-                    : spec.parse(arguments))
+        .map(spec ->
+            name.equals("copy")
+                ? DatabaseCommands.parseCopy(arguments, database)
+                : spec.parse(arguments))
         .map(command -> InDatabase.of(database, command));
   }
 

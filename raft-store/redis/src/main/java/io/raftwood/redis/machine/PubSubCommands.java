@@ -56,11 +56,10 @@ final class PubSubCommands {
             new CommandSignature(name, 3, true, 0, 0, 0),
             (context, arguments) -> publish(context, kind, arguments.any(), arguments.any()))
         .with(CommandFlag.PUBLISHES, CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.NO_DATABASE)
-        .withKeys(
-            arguments -> {
-              check(new Topic(kind, arguments.get(1)), arguments.get(2));
-              return List.of();
-            });
+        .withKeys(arguments -> {
+          check(new Topic(kind, arguments.get(1)), arguments.get(2));
+          return List.of();
+        });
   }
 
   private static CommandSpec reading(String name, int arity, CommandSpec.Implementation code) {

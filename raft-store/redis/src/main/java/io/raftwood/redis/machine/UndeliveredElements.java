@@ -38,21 +38,20 @@ public final class UndeliveredElements implements StorageSnapshot {
   public static StorageSnapshot putBack(StorageSnapshot stored, long revision, long clockMillis) {
     OverlayBatch rows = new OverlayBatch(stored);
     StoredReceipts.owners(stored)
-        .forEach(
-            (owner, receipts) -> {
-              if (receipts > 0) {
-                putBack(
-                    owner,
-                    new ApplyContext(
-                        rows,
-                        revision,
-                        clockMillis,
-                        FeatureLevel.NEWEST,
-                        ChangeSink.NONE,
-                        new EntryBudget(),
-                        OwnershipRow.read(stored)));
-              }
-            });
+        .forEach((owner, receipts) -> {
+          if (receipts > 0) {
+            putBack(
+                owner,
+                new ApplyContext(
+                    rows,
+                    revision,
+                    clockMillis,
+                    FeatureLevel.NEWEST,
+                    ChangeSink.NONE,
+                    new EntryBudget(),
+                    OwnershipRow.read(stored)));
+          }
+        });
     return rows.changes() == 0 ? stored : new UndeliveredElements(stored, rows);
   }
 

@@ -105,12 +105,11 @@ final class Registration {
     node.client()
         .write(
             firstSlots.get(group), Family.SUBSCRIPTION.id(), command, options.plannedAt(slotEpoch))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                sendLater(group, serial);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            sendLater(group, serial);
+          }
+        });
   }
 
   private void sendLater(String group, long serial) {

@@ -140,12 +140,11 @@ final class TopicIndex {
       found.add(exact);
     }
     if (kind == Kind.CHANNEL) {
-      patterns.forEach(
-          (entry, pattern) -> {
-            if ((entry.notified || !notification) && matches(entry, pattern, message)) {
-              found.add(entry);
-            }
-          });
+      patterns.forEach((entry, pattern) -> {
+        if ((entry.notified || !notification) && matches(entry, pattern, message)) {
+          found.add(entry);
+        }
+      });
     }
     return found.isEmpty() ? 0 : deliver(found, message);
   }

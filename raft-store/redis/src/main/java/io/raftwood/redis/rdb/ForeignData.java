@@ -37,11 +37,10 @@ final class ForeignData {
 
   /** Skips what modules have attached to a key. */
   static void skipKeyMetadata(RdbInput in) {
-    in.repeat(
-        () -> {
-          in.skip(Integer.BYTES);
-          skipModuleFields(in);
-        });
+    in.repeat(() -> {
+      in.skip(Integer.BYTES);
+      skipModuleFields(in);
+    });
   }
 
   /** Skips a sparse array, and returns the name of that type. */
@@ -63,15 +62,13 @@ final class ForeignData {
   /** Skips a stream's state for {@code XADD IDMP}: settings, each producer's IDs, and counters. */
   static void skipProducers(RdbInput in) {
     in.skipNumbers(2);
-    in.repeat(
-        () -> {
-          in.skipString();
-          in.repeat(
-              () -> {
-                in.skipString();
-                in.skipNumbers(2);
-              });
-        });
+    in.repeat(() -> {
+      in.skipString();
+      in.repeat(() -> {
+        in.skipString();
+        in.skipNumbers(2);
+      });
+    });
     in.skipNumbers(2);
   }
 }

@@ -135,11 +135,10 @@ final class StreamReader {
     long read = encoding >= RdbCodes.STREAM_COUNTERS ? in.number() : StreamPart.UNKNOWN;
     sink.add(new StreamPart.Group(group, delivered, Math.max(StreamPart.UNKNOWN, read)));
     RdbOutput out = new RdbOutput(pending);
-    in.repeat(
-        () -> {
-          in.keep(PENDING_BYTES);
-          out.raw(rawId(in).bytes()).little(0).little(time()).little(in.length());
-        });
+    in.repeat(() -> {
+      in.keep(PENDING_BYTES);
+      out.raw(rawId(in).bytes()).little(0).little(time()).little(in.length());
+    });
     pendingCount = pending.size() / PENDING_BYTES;
     in.repeat(() -> consumer(group));
     if (encoding >= RdbCodes.STREAM_RELEASED) {

@@ -181,16 +181,15 @@ final class StreamWriter implements ValueWriter {
     void moveTo(RdbOutput out) {
       pending.moveTo(out.number(links.size() / LINK_BYTES));
       out.number(consumers.size());
-      consumers.forEach(
-          (name, owner) -> {
-            out.string(name).little(owner.seenMillis).number(owner.count);
-            long offset = owner.lastLink;
-            for (long left = owner.count; left > 0; left--) {
-              RdbInput link = links.input(offset, LINK_BYTES);
-              out.raw(link.bytes(ID_BYTES, ID_BYTES).orElseThrow());
-              offset = link.little(Long.BYTES);
-            }
-          });
+      consumers.forEach((name, owner) -> {
+        out.string(name).little(owner.seenMillis).number(owner.count);
+        long offset = owner.lastLink;
+        for (long left = owner.count; left > 0; left--) {
+          RdbInput link = links.input(offset, LINK_BYTES);
+          out.raw(link.bytes(ID_BYTES, ID_BYTES).orElseThrow());
+          offset = link.little(Long.BYTES);
+        }
+      });
       close();
     }
 

@@ -180,14 +180,13 @@ final class ValueReader implements AutoCloseable {
   /** Expiries count from 1 at the earliest one. */
   private void expiringFields(ValueSink sink) {
     long earliest = in.little(Long.BYTES);
-    in.repeat(
-        () -> {
-          long relative = in.number();
-          sink.add(
-              sink.name(in::string),
-              sink.value(in::string),
-              relative == 0 ? 0 : earliest + relative - 1);
-        });
+    in.repeat(() -> {
+      long relative = in.number();
+      sink.add(
+          sink.name(in::string),
+          sink.value(in::string),
+          relative == 0 ? 0 : earliest + relative - 1);
+    });
   }
 
   private void packedExpiringFields(ValueSink sink) {

@@ -28,17 +28,15 @@ final class RedisLibrary {
 
   /** Functions lack the debugger, and what only scripts of Redis 3 needed. */
   static final Map<RedisVersion, LuaTable> OF_FUNCTIONS =
-      byVersion(
-          version ->
-              only(version, name -> !name.matches("replicate_commands|breakpoint|debug")).freeze());
+      byVersion(version ->
+          only(version, name -> !name.matches("replicate_commands|breakpoint|debug")).freeze());
 
   /** For the top level of a library. */
   static final Map<RedisVersion, LuaTable> OF_TOP_LEVEL =
-      byVersion(
-          version ->
-              Globals.strict(
-                  only(version, name -> name.matches("log|LOG_.*|REDIS_VERSION.*"))
-                      .define("register_function", Registrations::register)));
+      byVersion(version ->
+          Globals.strict(
+              only(version, name -> name.matches("log|LOG_.*|REDIS_VERSION.*"))
+                  .define("register_function", Registrations::register)));
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisLibrary.class);
   private static final int CALL_STEPS = 20;

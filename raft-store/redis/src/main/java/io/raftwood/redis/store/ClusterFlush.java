@@ -124,12 +124,11 @@ final class ClusterFlush {
             group.slots().from(),
             new Query(Family.FLUSH.id(), FlushCommand.LAYOUT.encode(command)),
             options)
-        .thenAccept(
-            done -> {
-              Result result = Result.LAYOUT.decode(done.value());
-              noteRefusal(result.status());
-              sizes.put(group.slots().from(), result.keys());
-            });
+        .thenAccept(done -> {
+          Result result = Result.LAYOUT.decode(done.value());
+          noteRefusal(result.status());
+          sizes.put(group.slots().from(), result.keys());
+        });
   }
 
   /** A group that was split off meanwhile gets as much as its parent. */
@@ -141,11 +140,10 @@ final class ClusterFlush {
 
   private CompletableFuture<Void> flush(KvGroups.Group group, RequestOptions options) {
     Bytes payload = FlushCommand.LAYOUT.encode(shareOf(group));
-    return StepLoop.run(
-        () ->
-            client
-                .write(group.slots().from(), Family.FLUSH.id(), payload, options)
-                .thenApply(done -> goesOn(group, Result.LAYOUT.decode(done.value()))));
+    return StepLoop.run(() ->
+        client
+            .write(group.slots().from(), Family.FLUSH.id(), payload, options)
+            .thenApply(done -> goesOn(group, Result.LAYOUT.decode(done.value()))));
   }
 
   private boolean goesOn(KvGroups.Group group, Result result) {

@@ -115,12 +115,11 @@ record CommandSender(GroupClient client, TransactionSteps encoder, Flushes flush
         steps.writes()
             ? client.write(key, Family.TRANSACTION.id(), payload, options)
             : client.read(key, new Query(Family.TRANSACTION.id(), payload), options);
-    return result.thenApply(
-        done -> {
-          TransactionResult decoded = TransactionCodec.result(done.value());
-          flushes.reportWithin(decoded, key, options);
-          return reply(done, replies.apply(decoded));
-        });
+    return result.thenApply(done -> {
+      TransactionResult decoded = TransactionCodec.result(done.value());
+      flushes.reportWithin(decoded, key, options);
+      return reply(done, replies.apply(decoded));
+    });
   }
 
   private static Replicated<RedisReply> reply(Replicated<Bytes> done, RedisReply reply) {

@@ -76,10 +76,9 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
         all.groups().stream().filter(one -> one.name().equals(group)).findFirst().orElseThrow();
     return read(
             named.slots().from(), new Query(Family.KV.id(), KvQueryCodec.encode(query)), options)
-        .thenApply(
-            done ->
-                new Replicated<>(
-                    KvResultCodec.decode(done.value()), done.appliedIndex(), done.stale()));
+        .thenApply(done ->
+            new Replicated<>(
+                KvResultCodec.decode(done.value()), done.appliedIndex(), done.stale()));
   }
 
   @Override

@@ -164,11 +164,10 @@ final class DividedCommand {
     for (Part part : parts) {
       if (returnsValues) {
         last =
-            last.thenCompose(
-                before ->
-                    failed.isPresent()
-                        ? CompletableFuture.completedFuture(null)
-                        : collect(part, send.apply(part.command())));
+            last.thenCompose(before ->
+                failed.isPresent()
+                    ? CompletableFuture.completedFuture(null)
+                    : collect(part, send.apply(part.command())));
       } else {
         CompletableFuture<Replicated<RedisReply>> sent = send.apply(part.command());
         last = last.thenCompose(before -> collect(part, sent));
@@ -179,23 +178,21 @@ final class DividedCommand {
 
   private CompletableFuture<Void> collect(
       Part part, CompletableFuture<Replicated<RedisReply>> sent) {
-    return sent.handle(
-        (done, failure) -> {
-          if (failure != null) {
-            Throwable cause = Futures.cause(failure);
-            maybeApplied |=
-                part.command().writes()
-                    && !(cause instanceof ReplicationException known
-                        && known.certainlyNotApplied());
-            fail(sent, cause.getMessage());
-          } else if (done.value() instanceof RedisReply.Error error) {
-            fail(sent, error.code());
-          } else {
-            maybeApplied |= part.command().writes();
-            add(done.value());
-          }
-          return null;
-        });
+    return sent.handle((done, failure) -> {
+      if (failure != null) {
+        Throwable cause = Futures.cause(failure);
+        maybeApplied |=
+            part.command().writes()
+                && !(cause instanceof ReplicationException known && known.certainlyNotApplied());
+        fail(sent, cause.getMessage());
+      } else if (done.value() instanceof RedisReply.Error error) {
+        fail(sent, error.code());
+      } else {
+        maybeApplied |= part.command().writes();
+        add(done.value());
+      }
+      return null;
+    });
   }
 
   private void add(RedisReply reply) {

@@ -39,11 +39,10 @@ final class Flushes {
 
   CompletableFuture<Replicated<RedisReply>> run(List<Integer> databases, RequestOptions options) {
     return FlushCommand.allowed(databases, mayFlush)
-        .map(
-            command ->
-                new ClusterFlush(client, groups, command)
-                    .run(options)
-                    .thenApply(outcome -> completed(command, outcome, options)))
+        .map(command ->
+            new ClusterFlush(client, groups, command)
+                .run(options)
+                .thenApply(outcome -> completed(command, outcome, options)))
         .orElseGet(() -> ReplicatedRedisStore.replied(RedisErrors.flushRefusal(databases.get(0))));
   }
 
@@ -71,9 +70,8 @@ final class Flushes {
     int databases = command.databases().bits();
     outcome
         .indexes()
-        .forEach(
-            (group, index) ->
-                options.flushes().accept(group, new FlushReport(databases, 0, index)));
+        .forEach((group, index) ->
+            options.flushes().accept(group, new FlushReport(databases, 0, index)));
     // Cache libraries swallow the error, and go on serving what they meant to clear.
     if (outcome.reply().equals(RedisErrors.flushRefusal(0)) && nextWarning.passed()) {
       nextWarning = Deadline.after(WARNING_PAUSE);

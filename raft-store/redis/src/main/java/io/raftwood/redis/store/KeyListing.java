@@ -48,11 +48,10 @@ record KeyListing(
   private CompletableFuture<Replicated<RedisReply>> sizes(RequestOptions planned) {
     Query query = new Query(Family.REDIS.id(), DatabaseCodec.SIZES);
     return groups.groups().stream()
-        .map(
-            group ->
-                client
-                    .read(group.slots().from(), query, planned)
-                    .thenApply(done -> RedisReplyCodec.decode(done.value())))
+        .map(group ->
+            client
+                .read(group.slots().from(), query, planned)
+                .thenApply(done -> RedisReplyCodec.decode(done.value())))
         .reduce((one, other) -> one.thenCombine(other, KeyListing::sums))
         .orElseThrow()
         .thenApply(sums -> new Replicated<>(sums, -1, false));
@@ -72,13 +71,12 @@ record KeyListing(
   /** A pattern that takes too many steps is a refusal, not a failure. */
   private static CompletableFuture<Replicated<RedisReply>> bounded(
       CompletableFuture<Replicated<RedisReply>> search) {
-    return search.exceptionallyCompose(
-        failure -> {
-          Throwable cause = Futures.cause(failure);
-          return cause instanceof WorkAccount.ExceededException
-              ? CompletableFuture.completedFuture(new Replicated<>(LimitErrors.WORK, -1, false))
-              : search;
-        });
+    return search.exceptionallyCompose(failure -> {
+      Throwable cause = Futures.cause(failure);
+      return cause instanceof WorkAccount.ExceededException
+          ? CompletableFuture.completedFuture(new Replicated<>(LimitErrors.WORK, -1, false))
+          : search;
+    });
   }
 
   private CompletableFuture<Replicated<RedisReply>> size(RequestOptions planned) {
@@ -130,11 +128,8 @@ record KeyListing(
               .thenApply(size -> draw / ((RedisReply.Number) size.value()).number()));
     }
     return CompletableFuture.allOf(draws.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            done ->
-                all.stream()
-                    .sorted(Comparator.comparing(group -> draws.get(group).join()))
-                    .toList());
+        .thenApply(done ->
+            all.stream().sorted(Comparator.comparing(group -> draws.get(group).join())).toList());
   }
 
   /** A key of the first of these groups that has a live one. */

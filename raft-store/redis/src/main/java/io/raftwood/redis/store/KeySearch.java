@@ -105,12 +105,11 @@ final class KeySearch {
 
   private CompletableFuture<Boolean> objects(ObjectScan walk) {
     return walk.next(KvLimits.PAGE_RECORDS_MAX, Slot.COUNT)
-        .thenApply(
-            names -> {
-              take(names);
-              stale |= walk.isStale();
-              return walk.hasNext() && !isTooLong();
-            });
+        .thenApply(names -> {
+          take(names);
+          stale |= walk.isStale();
+          return walk.hasNext() && !isTooLong();
+        });
   }
 
   private boolean isTooLong() {

@@ -24,11 +24,10 @@ public record KeyedWrites(GroupClient client, RetryKeys keys) implements GroupCl
     if (options.idempotencyKey().isPresent() || plain && options.bundle().isPresent()) {
       return client.write(key, family, command, options);
     }
-    return keys.lend(
-        retryKey -> {
-          options.origins().accept(RetryKey.origin(retryKey));
-          return client.write(key, family, command, options.withKey(retryKey));
-        });
+    return keys.lend(retryKey -> {
+      options.origins().accept(RetryKey.origin(retryKey));
+      return client.write(key, family, command, options.withKey(retryKey));
+    });
   }
 
   @Override

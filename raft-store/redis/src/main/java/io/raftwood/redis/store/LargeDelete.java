@@ -110,15 +110,14 @@ public final class LargeDelete {
 
   private CompletableFuture<Replicated<RedisReply>> rest() {
     return StepLoop.run(() -> sendPiece().thenApply(this::count))
-        .handle(
-            (all, failure) -> {
-              if (failure != null) {
-                throw new OutcomeUnknownException(
-                    "only some keys may be deleted, repeat the command: "
-                        + Futures.cause(failure).getMessage());
-              }
-              return new Replicated<>(new RedisReply.Number(deleted), -1, false);
-            });
+        .handle((all, failure) -> {
+          if (failure != null) {
+            throw new OutcomeUnknownException(
+                "only some keys may be deleted, repeat the command: "
+                    + Futures.cause(failure).getMessage());
+          }
+          return new Replicated<>(new RedisReply.Number(deleted), -1, false);
+        });
   }
 
   private CompletableFuture<Replicated<RedisReply>> sendPiece() {

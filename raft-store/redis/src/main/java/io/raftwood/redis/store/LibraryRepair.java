@@ -64,14 +64,13 @@ public final class LibraryRepair {
         CompletableFuture.completedFuture(all.get(0))
             .thenComposeAsync(first -> spread.version(first, options), executor)
             .thenCompose(version -> spreadOnce(new Spread(version, slotEpoch), options.deadline()))
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    LOG.debug("not all groups have the libraries yet: {}", failure.getMessage());
-                  }
-                  next = Deadline.after(PAUSE);
-                  running.set(false);
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                LOG.debug("not all groups have the libraries yet: {}", failure.getMessage());
+              }
+              next = Deadline.after(PAUSE);
+              running.set(false);
+            });
   }
 
   private CompletableFuture<Void> spreadOnce(Spread wanted, Deadline deadline) {

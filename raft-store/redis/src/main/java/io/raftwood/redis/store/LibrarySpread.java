@@ -42,18 +42,16 @@ public final class LibrarySpread {
    * holds for a refusal, which may be about a library whose load was interrupted.
    */
   <T> CompletableFuture<T> after(CompletableFuture<T> decision, RequestOptions options) {
-    return decision.thenCompose(
-        decided ->
-            run(options.deadline(), options.executor())
-                .handle(
-                    (done, failure) -> {
-                      if (failure != null) {
-                        throw new OutcomeUnknownException(
-                            "not all groups have the libraries yet: "
-                                + Futures.cause(failure).getMessage());
-                      }
-                      return decided;
-                    }));
+    return decision.thenCompose(decided ->
+        run(options.deadline(), options.executor())
+            .handle((done, failure) -> {
+              if (failure != null) {
+                throw new OutcomeUnknownException(
+                    "not all groups have the libraries yet: "
+                        + Futures.cause(failure).getMessage());
+              }
+              return decided;
+            }));
   }
 
   /** A group that is unavailable fails it, but does not hold up the others. */
@@ -66,13 +64,12 @@ public final class LibrarySpread {
             return CompletableFuture.completedFuture(null);
           }
           return version(all.get(0), planned)
-              .thenCompose(
-                  version ->
-                      CompletableFuture.allOf(
-                          all.stream()
-                              .skip(1)
-                              .map(other -> align(all.get(0), version, other, planned))
-                              .toArray(CompletableFuture<?>[]::new)));
+              .thenCompose(version ->
+                  CompletableFuture.allOf(
+                      all.stream()
+                          .skip(1)
+                          .map(other -> align(all.get(0), version, other, planned))
+                          .toArray(CompletableFuture<?>[]::new)));
         });
   }
 
@@ -80,13 +77,12 @@ public final class LibrarySpread {
   private CompletableFuture<Void> align(
       Group first, long version, Group other, RequestOptions options) {
     return version(other, options)
-        .thenCompose(
-            own -> {
-              if (own == version) {
-                return CompletableFuture.completedFuture(null);
-              }
-              return own < version ? inTurn(first, other, options) : inTurn(other, first, options);
-            });
+        .thenCompose(own -> {
+          if (own == version) {
+            return CompletableFuture.completedFuture(null);
+          }
+          return own < version ? inTurn(first, other, options) : inTurn(other, first, options);
+        });
   }
 
   private synchronized CompletableFuture<Void> inTurn(
@@ -101,16 +97,14 @@ public final class LibrarySpread {
   private CompletableFuture<Void> copy(Group from, Group to, RequestOptions options) {
     return read(to, InternalCommand.LIBRARY_STOCK, Bytes.EMPTY, options)
         .thenCompose(stock -> read(from, InternalCommand.LIBRARY_FETCH, value(stock), options))
-        .thenCompose(
-            state ->
-                state.equals(RedisReply.NIL)
-                    ? CompletableFuture.completedFuture(RedisReply.OK)
-                    : adopt(to, value(state), options))
-        .thenCompose(
-            reply ->
-                reply.equals(RedisReply.NIL) || reply.equals(RedisErrors.CROWDED)
-                    ? copy(from, to, options)
-                    : CompletableFuture.completedFuture(reply).thenAccept(LibrarySpread::checked));
+        .thenCompose(state ->
+            state.equals(RedisReply.NIL)
+                ? CompletableFuture.completedFuture(RedisReply.OK)
+                : adopt(to, value(state), options))
+        .thenCompose(reply ->
+            reply.equals(RedisReply.NIL) || reply.equals(RedisErrors.CROWDED)
+                ? copy(from, to, options)
+                : CompletableFuture.completedFuture(reply).thenAccept(LibrarySpread::checked));
   }
 
   CompletableFuture<Long> version(Group group, RequestOptions options) {

@@ -105,11 +105,10 @@ public final class MissingKeys {
     var unused =
         CompletableFuture.completedFuture(open.stream().filter(watch -> !watch.created).toList())
             .thenCompose(watches -> mayHaveExisted(watches, options))
-            .whenComplete(
-                (any, failure) -> {
-                  roundDue.set(false);
-                  scheduleRound();
-                });
+            .whenComplete((any, failure) -> {
+              roundDue.set(false);
+              scheduleRound();
+            });
   }
 
   /** Where the group of each of {@code keys} is now. */
@@ -131,12 +130,11 @@ public final class MissingKeys {
       byKey.put(key, byGroup.computeIfAbsent(group.get().name(), name -> moment(name, options)));
     }
     return CompletableFuture.allOf(byGroup.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            all -> {
-              Map<Watched, Moment> moments = new HashMap<>();
-              byKey.forEach((key, moment) -> moments.put(key, moment.join()));
-              return moments;
-            });
+        .thenApply(all -> {
+          Map<Watched, Moment> moments = new HashMap<>();
+          byKey.forEach((key, moment) -> moments.put(key, moment.join()));
+          return moments;
+        });
   }
 
   private CompletableFuture<Moment> moment(String group, RequestOptions options) {
@@ -182,15 +180,14 @@ public final class MissingKeys {
             filter(byKey.keySet()),
             event -> note(event, byKey),
             end)
-        .thenAccept(
-            complete -> {
-              for (Unread one : unread) {
-                if (!complete) {
-                  one.watch.created = true;
-                }
-                one.watch.checked = span.to;
-              }
-            });
+        .thenAccept(complete -> {
+          for (Unread one : unread) {
+            if (!complete) {
+              one.watch.created = true;
+            }
+            one.watch.checked = span.to;
+          }
+        });
   }
 
   private static ChangeFilter filter(Set<Watched> keys) {

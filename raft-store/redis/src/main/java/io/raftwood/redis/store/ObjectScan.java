@@ -81,12 +81,11 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
     return (shards.size() == 1
             ? read(shards.get(0), Optional.empty())
             : MergedPage.read(shards, firstSlot(), size, this))
-        .thenApply(
-            page -> {
-              more = page.last().isPresent();
-              after = page.last().map(ScanCursor::nameAt).orElse(after);
-              return page.items();
-            });
+        .thenApply(page -> {
+          more = page.last().isPresent();
+          after = page.last().map(ScanCursor::nameAt).orElse(after);
+          return page.items();
+        });
   }
 
   /** The slot in which the scan goes on. */
@@ -135,9 +134,8 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
       GroupClient client, int slot, ObjectRead query, RequestOptions options) {
     return client
         .read(slot, new Query(Family.REDIS.id(), RedisReadCodec.encode(query)), options)
-        .thenApply(
-            reply ->
-                new Replicated<>(
-                    RedisReplyCodec.decode(reply.value()), reply.appliedIndex(), reply.stale()));
+        .thenApply(reply ->
+            new Replicated<>(
+                RedisReplyCodec.decode(reply.value()), reply.appliedIndex(), reply.stale()));
   }
 }

@@ -95,12 +95,11 @@ final class QueueBacklogs {
     List<CompletableFuture<Void>> reads = new ArrayList<>();
     for (Bytes key : keys.subList(0, Math.min(KEYS_MAX, keys.size()))) {
       add(database, key)
-          .ifPresent(
-              backlog ->
-                  reads.add(
-                      length(database, key, reader)
-                          .exceptionally(failure -> -1L)
-                          .thenAccept(jobs -> settle(backlog, jobs))));
+          .ifPresent(backlog ->
+              reads.add(
+                  length(database, key, reader)
+                      .exceptionally(failure -> -1L)
+                      .thenAccept(jobs -> settle(backlog, jobs))));
     }
     return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new));
   }
@@ -186,11 +185,10 @@ final class QueueBacklogs {
     return CompletableFuture.completedFuture(
             InDatabase.of(database, new RedisRead.Inspect(key, RedisRead.Trait.TYPE)))
         .thenCompose(reader)
-        .thenCompose(
-            type ->
-                ObjectType.of(((RedisReply.Status) type).text())
-                    .map(found -> length(database, key, found, reader))
-                    .orElseGet(() -> CompletableFuture.completedFuture(0L)));
+        .thenCompose(type ->
+            ObjectType.of(((RedisReply.Status) type).text())
+                .map(found -> length(database, key, found, reader))
+                .orElseGet(() -> CompletableFuture.completedFuture(0L)));
   }
 
   /** Each consumer group of a stream takes all its entries. */

@@ -121,14 +121,13 @@ public final class ReplicatedRedisStore implements GroupStore {
     }
     CompletableFuture<Replicated<RedisReply>> reply =
         admission.send(command, route, route.slots().get(), options);
-    return reply.exceptionallyCompose(
-        failure ->
-            SlotsMovedException.isCauseOf(failure)
-                    && route.isOutdated()
-                    && options.bundle().isEmpty()
-                    && options.plannedAt().isEmpty()
-                ? execute(command, options)
-                : reply);
+    return reply.exceptionallyCompose(failure ->
+        SlotsMovedException.isCauseOf(failure)
+                && route.isOutdated()
+                && options.bundle().isEmpty()
+                && options.plannedAt().isEmpty()
+            ? execute(command, options)
+            : reply);
   }
 
   private CompletableFuture<Replicated<RedisReply>> divide(
@@ -170,17 +169,14 @@ public final class ReplicatedRedisStore implements GroupStore {
     }
     return admission
         .send(together, route, route.slots().get(), options)
-        .thenApply(
-            done ->
-                Optional.of(done.value())
-                    .filter(RedisReply.Array.class::isInstance)
-                    .map(array -> ((RedisReply.Array) array).replies()))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof ReplicationException known
-                        && known.certainlyNotApplied()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : CompletableFuture.failedFuture(failure));
+        .thenApply(done ->
+            Optional.of(done.value())
+                .filter(RedisReply.Array.class::isInstance)
+                .map(array -> ((RedisReply.Array) array).replies()))
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof ReplicationException known && known.certainlyNotApplied()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Replicated<RedisReply>> sendToFirst(

@@ -70,13 +70,11 @@ final class SlotScan {
     CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
     for (Walk walk : walks) {
       all =
-          all.thenCompose(
-              done ->
-                  StepLoop.run(
-                      () ->
-                          walk.slot() < endSlot()
-                              ? page.apply(walk)
-                              : CompletableFuture.completedFuture(false)));
+          all.thenCompose(done ->
+              StepLoop.run(() ->
+                  walk.slot() < endSlot()
+                      ? page.apply(walk)
+                      : CompletableFuture.completedFuture(false)));
     }
     return all;
   }
@@ -101,15 +99,14 @@ final class SlotScan {
       int size = (int) Math.min(scan.wanted() + SPARE - looked, KvLimits.PAGE_RECORDS_MAX);
       long afterwards = looked + size;
       return page(size)
-          .thenApply(
-              names -> {
-                take(names);
-                looked = afterwards;
-                if (hasEnough()) {
-                  matching.endAt(ScanPosition.at(Math.min(slot() + 1, Slot.COUNT)));
-                }
-                return !hasEnough();
-              });
+          .thenApply(names -> {
+            take(names);
+            looked = afterwards;
+            if (hasEnough()) {
+              matching.endAt(ScanPosition.at(Math.min(slot() + 1, Slot.COUNT)));
+            }
+            return !hasEnough();
+          });
     }
 
     CompletableFuture<Boolean> finish() {
@@ -176,12 +173,11 @@ final class SlotScan {
               groups,
               new ClusterScan.Request(Bytes.EMPTY, prefix, rest, size, false, endSlot()),
               options)
-          .thenApply(
-              page -> {
-                stale |= page.stale();
-                rest = page.value().next();
-                return page.value().records().stream().map(key -> key.id().name()).toList();
-              });
+          .thenApply(page -> {
+            stale |= page.stale();
+            rest = page.value().next();
+            return page.value().records().stream().map(key -> key.id().name()).toList();
+          });
     }
   }
 }

@@ -109,11 +109,10 @@ record TransactionSteps(StorePolicy policy) {
     return Transaction.large(
             together.conditions(),
             together.then().stream()
-                .map(
-                    step ->
-                        step.writes()
-                            ? new Step(true, step.family(), AllowanceCodec.mark(step.payload()))
-                            : step)
+                .map(step ->
+                    step.writes()
+                        ? new Step(true, step.family(), AllowanceCodec.mark(step.payload()))
+                        : step)
                 .toList())
         .withWorkMax(together.workMax());
   }

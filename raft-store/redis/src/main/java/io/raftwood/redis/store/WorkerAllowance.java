@@ -63,9 +63,8 @@ final class WorkerAllowance {
       Draining.jobs(command, reply)
           .filter(jobs -> isOfBacklog(command, reader))
           .map(jobs -> BYTES_PER_JOB + 2 * dataBytes(jobs))
-          .ifPresent(
-              credit ->
-                  bytes.updateAndGet(command.database(), old -> Math.min(BYTES_MAX, old + credit)));
+          .ifPresent(credit ->
+              bytes.updateAndGet(command.database(), old -> Math.min(BYTES_MAX, old + credit)));
     }
   }
 
@@ -100,9 +99,8 @@ final class WorkerAllowance {
             .findFirst();
     return backlogs
         .meet(database, Stream.concat(source.stream(), targets.stream()).toList(), reader)
-        .thenRun(
-            () ->
-                source.ifPresent(from -> targets.forEach(to -> backlogs.move(database, from, to))));
+        .thenRun(() ->
+            source.ifPresent(from -> targets.forEach(to -> backlogs.move(database, from, to))));
   }
 
   /** Learns from the {@code reply} to a write without an allowance whether there is room again. */

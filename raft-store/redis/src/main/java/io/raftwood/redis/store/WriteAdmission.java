@@ -53,11 +53,10 @@ final class WriteAdmission {
       RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     CompletableFuture<Replicated<RedisReply>> reply = sendOrSpend(command, key, slots, options);
     if (WorkerAllowance.takesJobs(command)) {
-      return reply.thenApply(
-          done -> {
-            allowance.earn(command, done.value(), reader(options));
-            return done;
-          });
+      return reply.thenApply(done -> {
+        allowance.earn(command, done.value(), reader(options));
+        return done;
+      });
     }
     return reply;
   }
@@ -90,12 +89,11 @@ final class WriteAdmission {
         || command.has(CommandFlag.ALLOWED_WHEN_FULL)) {
       return reply;
     }
-    return reply.exceptionallyCompose(
-        failure ->
-            (failure.getCause() instanceof DiskFullException
-                    ? sendToFullDisks(command, key, slots, options)
-                    : Optional.<CompletableFuture<Replicated<RedisReply>>>empty())
-                .orElse(reply));
+    return reply.exceptionallyCompose(failure ->
+        (failure.getCause() instanceof DiskFullException
+                ? sendToFullDisks(command, key, slots, options)
+                : Optional.<CompletableFuture<Replicated<RedisReply>>>empty())
+            .orElse(reply));
   }
 
   /** A write to a full database waits for eviction, and is then treated as on full disks. */
@@ -120,11 +118,10 @@ final class WriteAdmission {
             ? Optional.of(sendToDisks(script.inMode(Mode.AT_LIMIT), key, slots, options))
             : sendToFullDisks(command, key, slots, options);
     return sent.orElseGet(() -> ReplicatedRedisStore.replied(limits.refuse(full)))
-        .thenApply(
-            done ->
-                done.value().equals(RedisErrors.SCRIPT_ADDS)
-                    ? new Replicated<>(limits.refuse(full), done.appliedIndex(), false)
-                    : done);
+        .thenApply(done ->
+            done.value().equals(RedisErrors.SCRIPT_ADDS)
+                ? new Replicated<>(limits.refuse(full), done.appliedIndex(), false)
+                : done);
   }
 
   /** A second attempt at a write that full disks have refused, if there is a way. */

@@ -24,9 +24,8 @@ public final class StreamArguments {
 
   private static StreamId id(Bytes argument, long missingSequence) {
     return StreamId.parse(argument, missingSequence)
-        .orElseThrow(
-            () ->
-                RedisSyntaxException.of("Invalid stream ID specified as stream command argument"));
+        .orElseThrow(() ->
+            RedisSyntaxException.of("Invalid stream ID specified as stream command argument"));
   }
 
   /** All arguments that are left, as IDs. */

@@ -138,16 +138,15 @@ public final class Invalidator {
     var unused =
         client
             .read(group.slots().from(), PURGE_LAGS, linearizable(timing.lagMax(), thread))
-            .thenAccept(
-                reply -> {
-                  List<RedisReply> lags =
-                      ((RedisReply.Array) RedisReplyCodec.decode(reply.value())).replies();
-                  for (int database = 0; database < lags.size(); database++) {
-                    if (((RedisReply.Number) lags.get(database)).number() > PURGE_LAG_MILLIS_MAX) {
-                      table.flushReadersOf(database);
-                    }
-                  }
-                });
+            .thenAccept(reply -> {
+              List<RedisReply> lags =
+                  ((RedisReply.Array) RedisReplyCodec.decode(reply.value())).replies();
+              for (int database = 0; database < lags.size(); database++) {
+                if (((RedisReply.Number) lags.get(database)).number() > PURGE_LAG_MILLIS_MAX) {
+                  table.flushReadersOf(database);
+                }
+              }
+            });
   }
 
   private synchronized void confirm(long nanos) {
@@ -157,9 +156,8 @@ public final class Invalidator {
   private CompletableFuture<Void> catchUp(Stream<KvGroups.Group> with, RequestOptions options) {
     return CompletableFuture.allOf(
         with.map(KvGroups.Group::name)
-            .map(
-                group ->
-                    groups.revision(group, options).thenCompose(revision -> reach(group, revision)))
+            .map(group ->
+                groups.revision(group, options).thenCompose(revision -> reach(group, revision)))
             .toArray(CompletableFuture[]::new));
   }
 

@@ -93,9 +93,8 @@ public record TrackedStore(
             .filter(RedisCommand::writes)
             .flatMap(command -> Footprint.of(command).keys().stream())
             .limit(AWAITED_KEYS_MAX)
-            .filter(
-                key ->
-                    node.table().isTracked(key.name(), other -> !noLoop || !other.equals(tracker)))
+            .filter(key ->
+                node.table().isTracked(key.name(), other -> !noLoop || !other.equals(tracker)))
             .toList();
     return cached.isEmpty()
         ? CompletableFuture.completedFuture(reply)

@@ -270,11 +270,10 @@ public final class TrackingTable {
   private void flushAll(FlushReason reason, Predicate<Tracker> concerned) {
     trackers.stream()
         .filter(concerned)
-        .filter(
-            tracker ->
-                !tracker.entries.isEmpty()
-                    || !tracker.prefixes.isEmpty()
-                    || !tracker.inFlight.isEmpty())
+        .filter(tracker ->
+            !tracker.entries.isEmpty()
+                || !tracker.prefixes.isEmpty()
+                || !tracker.inFlight.isEmpty())
         .forEach(tracker -> flush(tracker, reason));
   }
 

@@ -37,10 +37,8 @@ class SplitListingsTest {
       Comparator.<Bytes>comparingInt(Slot::of).thenComparing(Comparator.naturalOrder());
   private static final List<Bytes> NAMES =
       IntStream.range(0, 300)
-          .mapToObj(
-              at ->
-                  Bytes.utf8(
-                      at % 3 == 0 ? "{" + at % 50 * 37 + "}:" + at : "n" + at % 7 + ":" + at))
+          .mapToObj(at ->
+              Bytes.utf8(at % 3 == 0 ? "{" + at % 50 * 37 + "}:" + at : "n" + at % 7 + ":" + at))
           .sorted(BY_SLOT)
           .toList();
 
@@ -145,10 +143,9 @@ class SplitListingsTest {
     Bytes table = Bytes.utf8("t");
     List<Bytes> names =
         new ArrayList<>(NAMES.stream().filter(name -> Slot.of(name) >= 200).toList());
-    names.forEach(
-        name ->
-            groups.put(
-                Slot.of(name) < 512 ? RecordId.member(table, name) : RecordId.field(table, name)));
+    names.forEach(name ->
+        groups.put(
+            Slot.of(name) < 512 ? RecordId.member(table, name) : RecordId.field(table, name)));
     groups.put(RecordId.scored(table, names.get(0)));
     names.add(0, names.get(0));
 

@@ -126,13 +126,12 @@ class QueryReadsTest {
 
   @Test
   void aCommitAfterAnyLookLeavesTheAnswerOfOnePosition() {
-    QUERIES.forEach(
-        (name, query) -> {
-          for (int look = 1; look <= 12; look++) {
-            int overtaken = look;
-            assertOfOnePosition(name, query, number -> number == overtaken);
-          }
-        });
+    QUERIES.forEach((name, query) -> {
+      for (int look = 1; look <= 12; look++) {
+        int overtaken = look;
+        assertOfOnePosition(name, query, number -> number == overtaken);
+      }
+    });
   }
 
   @Test
@@ -144,11 +143,10 @@ class QueryReadsTest {
   void aGetOfWhatNeverEndsIsOneLookThoughACommitOvertakesIt() {
     replica.apply(clock, List.of(write("set plain 1")));
     AtomicInteger looks = new AtomicInteger();
-    replica.afterEachLook(
-        () -> {
-          replica.afterEachLook(looks::incrementAndGet);
-          writeAll();
-        });
+    replica.afterEachLook(() -> {
+      replica.afterEachLook(looks::incrementAndGet);
+      writeAll();
+    });
     QueryResult reply =
         replica.state().query(read("get plain"), ReadConsistency.LEASE, () -> QueryClock.UNKNOWN);
     assertThat(RedisReplyCodec.decode(reply.result()))
@@ -159,17 +157,16 @@ class QueryReadsTest {
 
   @Test
   void anAnswerIsOutdatedOnceWhatItShowsHasEndedByTheLeadersClock() {
-    QUERIES.forEach(
-        (name, query) -> {
-          assertThat(at(clock + LIFE_MILLIS - 1, query).consistency())
-              .as(name)
-              .isEqualTo(ReadConsistency.LEASE);
-          for (long leader : List.of(clock + LIFE_MILLIS, QueryClock.UNKNOWN)) {
-            QueryResult outdated = at(leader, query);
-            assertThat(outdated.consistency()).as(name).isEqualTo(ReadConsistency.LOCAL);
-            assertThat(outdated.result()).as(name).isEqualTo(replica.ask(query));
-          }
-        });
+    QUERIES.forEach((name, query) -> {
+      assertThat(at(clock + LIFE_MILLIS - 1, query).consistency())
+          .as(name)
+          .isEqualTo(ReadConsistency.LEASE);
+      for (long leader : List.of(clock + LIFE_MILLIS, QueryClock.UNKNOWN)) {
+        QueryResult outdated = at(leader, query);
+        assertThat(outdated.consistency()).as(name).isEqualTo(ReadConsistency.LOCAL);
+        assertThat(outdated.result()).as(name).isEqualTo(replica.ask(query));
+      }
+    });
   }
 
   @Test

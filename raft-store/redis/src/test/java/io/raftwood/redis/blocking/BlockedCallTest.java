@@ -269,9 +269,8 @@ class BlockedCallTest {
   @CsvSource({"blpop q 0, q a, b", "blpop p q 0, CROSSSLOT, a b"})
   void aSplitDuringAnUnknownOutcomeLosesNoElement(String call, String reply, String left) {
     cluster.call("rpush q a b");
-    cluster.nextTake(
-        write ->
-            () -> write.get().thenRun(() -> cluster.split(CUT)).thenCompose(done -> unknown()));
+    cluster.nextTake(write ->
+        () -> write.get().thenRun(() -> cluster.split(CUT)).thenCompose(done -> unknown()));
     assertThat(new Client("n2", call).reply()).contains(reply);
     awaitSettled(left);
   }
@@ -282,14 +281,13 @@ class BlockedCallTest {
     Client waiting = new Client("n3", pinned, "blpop a y 0").blocked();
     cluster.call(pinned, "rpush p a b c");
     BlockingReply undelivered = new Client("n2", pinned, "blpop p 0").response.join();
-    cluster.nextTake(
-        write ->
-            () ->
-                write
-                    .get()
-                    .thenRun(() -> cluster.split(CUT))
-                    .thenRun(cluster::receipts)
-                    .thenCompose(trimmed -> unknown()));
+    cluster.nextTake(write ->
+        () ->
+            write
+                .get()
+                .thenRun(() -> cluster.split(CUT))
+                .thenRun(cluster::receipts)
+                .thenCompose(trimmed -> unknown()));
     assertThat(new Client("n2", pinned, "blmove p r left left 0").reply()).isEqualTo("b");
     undelivered.receipt().orElseThrow().putBack();
     cluster.call(pinned, "rpush a job");
@@ -352,11 +350,10 @@ class BlockedCallTest {
     cluster.call("rpush q a b");
     CompletableFuture<Supplier<CompletableFuture<Replicated<Bytes>>>> delayed =
         new CompletableFuture<>();
-    cluster.nextTake(
-        write -> {
-          delayed.complete(write);
-          return BlockedCallTest::unknown;
-        });
+    cluster.nextTake(write -> {
+      delayed.complete(write);
+      return BlockedCallTest::unknown;
+    });
     assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q a");
     awaitSettled("b");
 
@@ -381,11 +378,10 @@ class BlockedCallTest {
   @Test
   void aMoveWhoseOutcomeStaysUnknownSaysSo() {
     Client client = new Client("n2", "brpoplpush q busy 0").blocked();
-    cluster.nextTake(
-        write -> {
-          client.gone = true;
-          return BlockedCallTest::unknown;
-        });
+    cluster.nextTake(write -> {
+      client.gone = true;
+      return BlockedCallTest::unknown;
+    });
 
     cluster.call("rpush q a");
 

@@ -67,11 +67,10 @@ class EvictorTest {
     assertThat(node.gate.evictedKeys()).isEqualTo(100 - node.keys(1));
     assertThat(events)
         .hasSize(100 - (int) node.keys(1))
-        .allMatch(
-            event ->
-                event instanceof KeyEvent key
-                    && key.name() == EventName.EVICTED
-                    && key.database() == 1);
+        .allMatch(event ->
+            event instanceof KeyEvent key
+                && key.name() == EventName.EVICTED
+                && key.database() == 1);
   }
 
   @ParameterizedTest

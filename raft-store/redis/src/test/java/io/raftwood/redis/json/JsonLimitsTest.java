@@ -123,12 +123,11 @@ class JsonLimitsTest {
                 () -> new JsonFormat(Bytes.EMPTY, wide, Bytes.EMPTY).format(root, length -> {}),
                 () -> new JsonFormat(Bytes.EMPTY, Bytes.EMPTY, wide).format(root, length -> {}),
                 () -> path.select(root)))
-        .allSatisfy(
-            work -> {
-              steps[0] = 0;
-              work.run();
-              assertThat(steps[0]).isGreaterThan(100L * wide.length() / Long.BYTES);
-            });
+        .allSatisfy(work -> {
+          steps[0] = 0;
+          work.run();
+          assertThat(steps[0]).isGreaterThan(100L * wide.length() / Long.BYTES);
+        });
   }
 
   @Test

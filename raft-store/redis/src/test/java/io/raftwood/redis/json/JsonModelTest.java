@@ -96,11 +96,10 @@ class JsonModelTest {
         path += "[?(@ < 1 || @ == true)]";
         return parent ->
             parent.children().stream()
-                .filter(
-                    child ->
-                        child.scalar instanceof Long number
-                            ? number < 1
-                            : Boolean.TRUE.equals(child.scalar));
+                .filter(child ->
+                    child.scalar instanceof Long number
+                        ? number < 1
+                        : Boolean.TRUE.equals(child.scalar));
       }
       default -> {
         path += "[*]";
@@ -143,11 +142,10 @@ class JsonModelTest {
       case 1 -> send(scalars(old -> old instanceof Boolean flag ? !flag : old), "toggle");
       default ->
           send(
-              scalars(
-                  old ->
-                      old instanceof String text && text.endsWith("\"")
-                          ? text.substring(0, text.length() - 1) + "\\n\""
-                          : old),
+              scalars(old ->
+                  old instanceof String text && text.endsWith("\"")
+                      ? text.substring(0, text.length() - 1) + "\\n\""
+                      : old),
               "strappend",
               "\"\\u000a\"");
     };

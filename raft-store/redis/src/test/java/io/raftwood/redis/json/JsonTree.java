@@ -77,10 +77,8 @@ final class JsonTree {
   void addWays(Supplier<Optional<JsonTree>> way, Map<JsonTree, Supplier<Optional<JsonTree>>> ways) {
     ways.put(this, way);
     if (members != null) {
-      members.forEach(
-          (name, member) ->
-              member.addWays(
-                  () -> way.get().map(now -> now.members).map(all -> all.get(name)), ways));
+      members.forEach((name, member) ->
+          member.addWays(() -> way.get().map(now -> now.members).map(all -> all.get(name)), ways));
     }
     for (int i = 0; elements != null && i < elements.size(); i++) {
       int index = i;
@@ -105,14 +103,13 @@ final class JsonTree {
       elements = null;
       members = new LinkedHashMap<>();
     }
-    patch.members.forEach(
-        (name, change) -> {
-          if ("null".equals(change.scalar)) {
-            members.remove(name);
-          } else {
-            members.computeIfAbsent(name, absent -> new JsonTree()).merge(change);
-          }
-        });
+    patch.members.forEach((name, change) -> {
+      if ("null".equals(change.scalar)) {
+        members.remove(name);
+      } else {
+        members.computeIfAbsent(name, absent -> new JsonTree()).merge(change);
+      }
+    });
   }
 
   @Override

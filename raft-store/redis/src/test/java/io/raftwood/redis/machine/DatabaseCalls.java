@@ -52,13 +52,12 @@ record DatabaseCalls(SplittableRandom random) {
     String form =
         rare < 3 ? "flushdb" : rare == 3 ? "flushall" : FORMS.get(random.nextInt(FORMS.size()));
     return Stream.of(form.split(" "))
-        .map(
-            argument ->
-                switch (argument) {
-                  case "k" -> "k" + random.nextInt(4);
-                  case "d" -> DATABASES.get(random.nextInt(DATABASES.size()));
-                  default -> argument;
-                })
+        .map(argument ->
+            switch (argument) {
+              case "k" -> "k" + random.nextInt(4);
+              case "d" -> DATABASES.get(random.nextInt(DATABASES.size()));
+              default -> argument;
+            })
         .map(Bytes::utf8)
         .toList();
   }

@@ -116,10 +116,8 @@ class EventComparisonIT {
     return events.stream()
         .map(KeyEvent.class::cast)
         .filter(event -> event.name() != EventName.EXPIRED && event.name() != EventName.FLUSHED)
-        .map(
-            event ->
-                "__keyevent@%d__:%s %s"
-                    .formatted(event.database(), event.name().text(), event.key()))
+        .map(event ->
+            "__keyevent@%d__:%s %s".formatted(event.database(), event.name().text(), event.key()))
         .toList();
   }
 

@@ -195,24 +195,22 @@ record GenericCalls(SplittableRandom random, String template) {
       }
     }
     return arguments.stream()
-        .map(
-            argument ->
-                Bytes.wrap(argument.replace("''", "").getBytes(StandardCharsets.ISO_8859_1)))
+        .map(argument ->
+            Bytes.wrap(argument.replace("''", "").getBytes(StandardCharsets.ISO_8859_1)))
         .toList();
   }
 
   private String expand(String alternatives) {
     String[] all = alternatives.split("\\|", 0);
     return PART.matcher(all[random.nextInt(all.length)])
-        .replaceAll(
-            found -> {
-              int count =
-                  found.group(2) == null ? 1 : random.nextInt(Integer.parseInt(found.group(2)) + 1);
-              return Matcher.quoteReplacement(
-                  Stream.generate(() -> part(found.group(1)))
-                      .limit(count)
-                      .collect(Collectors.joining(" ")));
-            });
+        .replaceAll(found -> {
+          int count =
+              found.group(2) == null ? 1 : random.nextInt(Integer.parseInt(found.group(2)) + 1);
+          return Matcher.quoteReplacement(
+              Stream.generate(() -> part(found.group(1)))
+                  .limit(count)
+                  .collect(Collectors.joining(" ")));
+        });
   }
 
   private String part(String name) {

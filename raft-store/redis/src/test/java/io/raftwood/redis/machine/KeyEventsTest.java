@@ -134,14 +134,13 @@ class KeyEventsTest {
   private static List<String> shown(List<Event> events) {
     return events.stream()
         .map(KeyEvent.class::cast)
-        .map(
-            event ->
-                "%d %s %s %s"
-                    .formatted(
-                        event.database(),
-                        event.name().text(),
-                        ObjectType.of(event.type()).map(ObjectType::token).orElse("string"),
-                        event.key().toUtf8()))
+        .map(event ->
+            "%d %s %s %s"
+                .formatted(
+                    event.database(),
+                    event.name().text(),
+                    ObjectType.of(event.type()).map(ObjectType::token).orElse("string"),
+                    event.key().toUtf8()))
         .toList();
   }
 }

@@ -127,11 +127,8 @@ class ListingsTest {
             .containsExactlyInAnyOrderElementsOf(expected);
       }
       assertThat(scanAll(database, " type set", random))
-          .allMatch(
-              name ->
-                  redis
-                      .callIn(database, words("type " + name))
-                      .equals(new RedisReply.Status("set")));
+          .allMatch(name ->
+              redis.callIn(database, words("type " + name)).equals(new RedisReply.Status("set")));
       assertThat(eval(database, CALL, "dbsize")).isEqualTo(redis.callIn(database, words("dbsize")));
       assertThat(eval(database, "return redis.call('exists', redis.call('randomkey'))", ""))
           .isEqualTo(ONE);

@@ -241,9 +241,8 @@ class RedisMachinePropertyTest {
   private static String shown(List<Bytes> arguments) {
     return arguments.stream()
         .limit(10)
-        .map(
-            argument ->
-                argument.length() > 40 ? "<" + argument.length() + " bytes>" : argument.toUtf8())
+        .map(argument ->
+            argument.length() > 40 ? "<" + argument.length() + " bytes>" : argument.toUtf8())
         .collect(Collectors.joining(" "));
   }
 

@@ -87,9 +87,8 @@ class RedisModelTest {
       return;
     }
     Optional<RedisReply> expected = expected(command.get());
-    expected.ifPresent(
-        known ->
-            assertThat(reply).as("seed %d step %d %s", SEED, step, arguments).isEqualTo(known));
+    expected.ifPresent(known ->
+        assertThat(reply).as("seed %d step %d %s", SEED, step, arguments).isEqualTo(known));
     if (!(reply instanceof RedisReply.Error)) {
       seen.merge(command.get().getClass().getSimpleName(), 1, Integer::sum);
     }
@@ -112,17 +111,16 @@ class RedisModelTest {
 
   /** As HTTP sees them: value, version, time left, and their number and size. */
   private void compareRecords(String when) {
-    model.entries.forEach(
-        (key, entry) -> {
-          KvResult found = store.query(new KvQuery.Get(RecordId.key(key)));
-          boolean live = model.live(key).isPresent();
-          KvResult record = found instanceof KvResult.Expiring timed ? timed.record() : found;
-          assertThat(record instanceof KvResult.Found).as(when).isEqualTo(live);
-          if (record instanceof KvResult.Found there) {
-            assertThat(there.value()).as(when).isEqualTo(entry.value());
-            assertThat(there.version()).as(when).isEqualTo(entry.version());
-          }
-        });
+    model.entries.forEach((key, entry) -> {
+      KvResult found = store.query(new KvQuery.Get(RecordId.key(key)));
+      boolean live = model.live(key).isPresent();
+      KvResult record = found instanceof KvResult.Expiring timed ? timed.record() : found;
+      assertThat(record instanceof KvResult.Found).as(when).isEqualTo(live);
+      if (record instanceof KvResult.Found there) {
+        assertThat(there.value()).as(when).isEqualTo(entry.value());
+        assertThat(there.version()).as(when).isEqualTo(entry.version());
+      }
+    });
     store.apply(new KvCommand.PurgeExpired(100));
     model.entries.keySet().removeIf(key -> model.live(key).isEmpty());
     KvStats keys = ((KvResult.Totals) store.query(new KvQuery.CountAll())).keys();

@@ -41,10 +41,9 @@ public final class RedisServer implements AutoCloseable {
   /** The first of these programs that is installed. */
   public static Optional<Path> program(String... names) {
     return Stream.of(names)
-        .flatMap(
-            name ->
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                    .map(directory -> Path.of(directory, name)))
+        .flatMap(name ->
+            Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(directory -> Path.of(directory, name)))
         .filter(path -> path.toFile().canExecute())
         .findFirst();
   }

@@ -90,11 +90,12 @@ record SampleCalls(SplittableRandom random) {
   /** With a function of its own name, and one that may only read. */
   static String library(String name, String topLevel, String body) {
     return """
-        #!lua name=%1$s
-        %2$s
-        local function run(keys, args) %3$s end
-        redis.register_function('%1$s', run)
-        redis.register_function{function_name = 'read_%1$s', callback = run, flags = {'no-writes'}}"""
+    #!lua name=%1$s
+    %2$s
+    local function run(keys, args) %3$s end
+    redis.register_function('%1$s', run)
+    redis.register_function{function_name = 'read_%1$s', callback = run, flags = {'no-writes'}}\
+    """
         .formatted(name, topLevel, body);
   }
 

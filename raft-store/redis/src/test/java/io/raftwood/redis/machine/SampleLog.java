@@ -54,7 +54,8 @@ public final class SampleLog {
       setbit large 7 0
       setbit large 7 1
       bitfield large set u8 800 1 get u8 80000 incrby u4 8388600 1
-      setrange large 1048570 beyond-the-end""";
+      setrange large 1048570 beyond-the-end\
+      """;
 
   private static final String SCRIPTS =
       """
@@ -67,13 +68,15 @@ public final class SampleLog {
       for i = 1, 390 do redis.call('getbit', 'large', i) end return 1
       for i = 1, 40 do redis.call('setbit', 'large', i, 1) end
       return redis.pcall('lrange', 'list', 0, -1)[7]
-      local p = string.rep('x', 1e6) for i = 1, 40 do redis.call('hset', 'fields', i, p) end""";
+      local p = string.rep('x', 1e6) for i = 1, 40 do redis.call('hset', 'fields', i, p) end\
+      """;
 
   private static final String RUNAWAY =
       """
       for i = 1, %d do redis.call('getbit', 'large', 0) end
       for i = 1, 60 do local x = string.rep('a', 1000000) end
-      while true do end""";
+      while true do end\
+      """;
 
   /** The first ones change the database, list and flush. The others exceed a limit of level 7. */
   private static final String NEWER_SCRIPTS =
@@ -83,7 +86,8 @@ public final class SampleLog {
       redis.call('select', 3) redis.call('flushdb') return redis.REDIS_VERSION
       for i = 1, 4000 do redis.call('append', 'large', 'x') end
       local t = {} for i = 1, 70 do t[i] = string.rep('x', 2^20 + i) end
-      redis.call('incr', 'undone') return string.rep('x', 2^23 + 2^13)""";
+      redis.call('incr', 'undone') return string.rep('x', 2^23 + 2^13)\
+      """;
 
   /** On full disks: whether a call counts as taking a job, and whether it may follow that. */
   private static final List<String> WORKERS =

@@ -80,13 +80,12 @@ class ScriptingTest {
             RedisErrors.SCRIPT_ROWS,
             "redis.call('setrange','b',1e6,'x') while true do redis.pcall('bitpos','b',0) end",
             RedisErrors.SCRIPT_WORK)
-        .forEach(
-            (script, error) -> {
-              assertThat(eval(WRITE + script)).as(script).isEqualTo(error);
-              assertThat(redis.call("get", "a")).isEqualTo(bulk("old"));
-              assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(1));
-              assertThat(redis.tablet().openReaders()).isZero();
-            });
+        .forEach((script, error) -> {
+          assertThat(eval(WRITE + script)).as(script).isEqualTo(error);
+          assertThat(redis.call("get", "a")).isEqualTo(bulk("old"));
+          assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(1));
+          assertThat(redis.tablet().openReaders()).isZero();
+        });
   }
 
   @Test

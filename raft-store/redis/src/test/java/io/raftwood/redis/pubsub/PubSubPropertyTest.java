@@ -121,11 +121,10 @@ class PubSubPropertyTest {
     Await.until(
         LONG, () -> "a node still reads", () -> !cluster.feed.isFollowed(ChangeKind.MESSAGE));
     assertThat(memory.used()).isZero();
-    cluster.groups.forEach(
-        group -> {
-          assertThat(group.call("pubsub", "channels")).isEqualTo(new RedisReply.Array(List.of()));
-          assertThat(group.call("pubsub", "numpat")).isEqualTo(new RedisReply.Number(0));
-        });
+    cluster.groups.forEach(group -> {
+      assertThat(group.call("pubsub", "channels")).isEqualTo(new RedisReply.Array(List.of()));
+      assertThat(group.call("pubsub", "numpat")).isEqualTo(new RedisReply.Number(0));
+    });
   }
 
   private void publish(boolean sharded, String channel, String payload) {

@@ -38,9 +38,8 @@ public final class RdbFuzzTarget {
     try (RdbReader reader = new RdbReader(new ByteArrayInputStream(input), SPOOLS)) {
       for (Optional<RdbKey> key = reader.next(); key.isPresent(); key = reader.next()) {
         RdbKey named = new RdbKey(0, Bytes.of('k'), key.get().type(), key.get().expiryMillis());
-        reader.readValue(
-            element ->
-                assertThat(named.type().isEmpty() || element.toItem(named).isInBounds()).isTrue());
+        reader.readValue(element ->
+            assertThat(named.type().isEmpty() || element.toItem(named).isInBounds()).isTrue());
       }
       return true;
     } catch (MalformedBytesException e) {

@@ -116,17 +116,13 @@ class RdbTest {
                 new StreamPart.Group(group, StreamId.MAX, StreamPart.UNKNOWN)));
     IntStream.range(0, 3).forEach(i -> parts.add(new StreamPart.Consumer(group, Bytes.of(i), i)));
     IntStream.range(1, 45_000)
-        .forEach(
-            i ->
-                parts.add(
-                    new StreamPart.Pending(group, new StreamId(i, 0), Bytes.of(i % 3), i, i)));
+        .forEach(i ->
+            parts.add(new StreamPart.Pending(group, new StreamId(i, 0), Bytes.of(i % 3), i, i)));
     RdbKey key = new RdbKey(0, Bytes.of('k'), Optional.of(ObjectType.STREAM), 0);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (RdbWriter writer = new RdbWriter(file, RdbVersion.COMMON, directory)) {
-      parts.forEach(
-          part ->
-              writer.add(
-                  new RdbElement(part.place().encode(), part.value()).toItem(key).encode(), 0));
+      parts.forEach(part ->
+          writer.add(new RdbElement(part.place().encode(), part.value()).toItem(key).encode(), 0));
       writer.finish(false);
     }
 

@@ -446,11 +446,10 @@ class FullDiskWorkersTest {
         .thenApply(Replicated::value)
         .thenApply(
             reply -> reply instanceof RedisReply.Error e ? new RedisReply.Status(e.code()) : reply)
-        .exceptionally(
-            failure -> {
-              assertThat(failure).hasCauseInstanceOf(DiskFullException.class);
-              return OOM;
-            })
+        .exceptionally(failure -> {
+          assertThat(failure).hasCauseInstanceOf(DiskFullException.class);
+          return OOM;
+        })
         .join();
   }
 

@@ -65,11 +65,10 @@ class LibrarySpreadTest implements GroupClient {
       RoutingKey key, Supplier<CompletableFuture<Replicated<Bytes>>> request) {
     CompletableFuture<Boolean> lost = new CompletableFuture<>();
     pending.add(lost::complete);
-    return lost.thenCompose(
-        dropped ->
-            dropped || slotIsDown.test(key.placement(shards.rule()))
-                ? CompletableFuture.failedFuture(new GroupUnavailableException("no leader"))
-                : request.get());
+    return lost.thenCompose(dropped ->
+        dropped || slotIsDown.test(key.placement(shards.rule()))
+            ? CompletableFuture.failedFuture(new GroupUnavailableException("no leader"))
+            : request.get());
   }
 
   /** Through a node of its own. */

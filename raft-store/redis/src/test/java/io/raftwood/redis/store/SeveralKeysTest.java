@@ -137,11 +137,10 @@ class SeveralKeysTest {
     RedisCommand command = parse(call);
     DividedCommand.of(command, new KeyRoute(shards, command))
         .orElseThrow()
-        .run(
-            part ->
-                List.of(down).contains(RedisTransaction.keys(part).get(0).toUtf8())
-                    ? CompletableFuture.failedFuture(new GroupUnavailableException("down"))
-                    : dividing.execute(part, TestOptions.INLINE))
+        .run(part ->
+            List.of(down).contains(RedisTransaction.keys(part).get(0).toUtf8())
+                ? CompletableFuture.failedFuture(new GroupUnavailableException("down"))
+                : dividing.execute(part, TestOptions.INLINE))
         .join();
   }
 
@@ -162,12 +161,10 @@ class SeveralKeysTest {
     List<List<Integer>> sent = new ArrayList<>();
     DividedCommand.of(whole, new KeyRoute(shards, whole))
         .orElseThrow()
-        .run(
-            part -> {
-              sent.add(
-                  ((RedisTransaction) part).calls().stream().map(whole.calls()::indexOf).toList());
-              return dividing.execute(part, TestOptions.INLINE);
-            })
+        .run(part -> {
+          sent.add(((RedisTransaction) part).calls().stream().map(whole.calls()::indexOf).toList());
+          return dividing.execute(part, TestOptions.INLINE);
+        })
         .join();
     return sent;
   }

@@ -120,12 +120,11 @@ class InvalidatorTest {
             table, EventFeed.of(events), shards, redis, new Invalidator.Timing(SOON, LIMIT, LIMIT));
     Tracker other = table.open(DatabaseSet.ALL, () -> {});
     Map.of(3, client, 4, other)
-        .forEach(
-            (database, tracker) -> {
-              TrackedStore.register(
-                  table, tracker, InDatabase.of(database, new RedisRead.Get(KEYS.get(0))), true);
-              table.replied(tracker);
-            });
+        .forEach((database, tracker) -> {
+          TrackedStore.register(
+              table, tracker, InDatabase.of(database, new RedisRead.Get(KEYS.get(0))), true);
+          table.replied(tracker);
+        });
     redis.pass(3000);
     assertThat(node.start(LIMIT).join()).isTrue();
     awaitFlush(FlushReason.EXPIRY);

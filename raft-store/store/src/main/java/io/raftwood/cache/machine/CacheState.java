@@ -118,21 +118,19 @@ final class CacheState {
   /** Removes whatever has the name, expired or not. A hash's fields stay for {@link #purge}. */
   void remove(Bytes name) {
     row(name)
-        .ifPresent(
-            row -> {
-              reports.removed(name, row);
-              remove(name, row);
-            });
+        .ifPresent(row -> {
+          reports.removed(name, row);
+          remove(name, row);
+        });
   }
 
   /** Like {@link #remove(Bytes)}, for a plain key that is about to take the name. */
   void makeWay(Bytes name) {
     row(name)
-        .ifPresent(
-            row -> {
-              reports.replaced(name, row);
-              remove(name, row);
-            });
+        .ifPresent(row -> {
+          reports.replaced(name, row);
+          remove(name, row);
+        });
   }
 
   private void remove(Bytes name, NameRow row) {

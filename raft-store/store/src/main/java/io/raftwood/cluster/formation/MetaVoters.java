@@ -55,9 +55,8 @@ public final class MetaVoters {
       List<NodeRecord> nodes, List<GroupRecord> groups, int level) {
     int seats = Feature.CHOSEN_SEATS.isEnabledAt(level) ? 1 : MAX;
     return groups.stream()
-        .map(
-            group ->
-                group.name().equals(ClusterMap.META_GROUP) ? among(nodes, group, seats) : group)
+        .map(group ->
+            group.name().equals(ClusterMap.META_GROUP) ? among(nodes, group, seats) : group)
         .toList();
   }
 }

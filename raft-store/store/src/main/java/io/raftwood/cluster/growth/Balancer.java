@@ -142,11 +142,10 @@ final class Balancer {
   private void fill(Piece piece) {
     for (int voters = piece.voters().size(); voters < InitialPlacement.DATA_VOTERS_MAX; voters++) {
       lightest(piece, "")
-          .ifPresent(
-              node -> {
-                piece.voters().add(node);
-                count(piece, node, 1);
-              });
+          .ifPresent(node -> {
+            piece.voters().add(node);
+            count(piece, node, 1);
+          });
     }
   }
 
@@ -212,11 +211,8 @@ final class Balancer {
 
   private Stream<Move> moves(Piece piece) {
     return movable(piece)
-        .flatMap(
-            from ->
-                lightest(piece, from)
-                    .map(to -> new Move(piece, from, to, Optional.empty()))
-                    .stream());
+        .flatMap(from ->
+            lightest(piece, from).map(to -> new Move(piece, from, to, Optional.empty())).stream());
   }
 
   private Stream<Move> exchanges(Piece piece) {

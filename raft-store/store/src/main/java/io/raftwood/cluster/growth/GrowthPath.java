@@ -29,11 +29,10 @@ public record GrowthPath(List<GroupSplit> splits, List<Move> moves) {
   public record Move(
       String group, Optional<String> from, Optional<String> to, List<String> voters) {
     String text() {
-      return to.map(
-              node ->
-                  from.map(old -> "move " + group + " from " + old).orElse("copy " + group)
-                      + " to "
-                      + node)
+      return to.map(node ->
+              from.map(old -> "move " + group + " from " + old).orElse("copy " + group)
+                  + " to "
+                  + node)
           .orElse("order the voters of " + group + ": " + String.join(", ", voters));
     }
   }

@@ -123,14 +123,13 @@ public record GrowthPlanner(Survey survey) {
   private List<Target> withLeaders(List<Target> targets) {
     List<GroupRecord> groups =
         targets.stream()
-            .map(
-                one ->
-                    new GroupRecord(
-                        one.slots().toString(),
-                        one.slots().from(),
-                        one.slots().to(),
-                        one.voters(),
-                        List.of()))
+            .map(one ->
+                new GroupRecord(
+                    one.slots().toString(),
+                    one.slots().from(),
+                    one.slots().to(),
+                    one.voters(),
+                    List.of()))
             .toList();
     ClusterMap grown = survey.map().with(survey.map().nodes(), groups);
     PlacementPlan plan = new PlacementPlanner(grown, survey.nodes().keySet()).balanceLeaders();

@@ -58,20 +58,16 @@ public record GrowthStep(Optional<ClusterCommand> command, String text, boolean 
               .with(new SplitStep.Begin(split.parent(), split.cut()));
       return unfinished(survey, parent)
           .or(() -> pinning(survey, split.cut()))
-          .or(
-              () ->
-                  survey
-                      .splitObstacle(parent, split.cut(), goal.forced())
-                      .map(GrowthStep::blockedBy))
+          .or(() ->
+              survey.splitObstacle(parent, split.cut(), goal.forced()).map(GrowthStep::blockedBy))
           .orElse(taking(begin, GrowthPath.text(split)));
     }
     if (goal.estimated()) {
       return unfinished(survey)
-          .orElseGet(
-              () ->
-                  taking(
-                      ChangeGrowth.of(map, Optional.of(new GrowthPlanner(survey).measured(goal))),
-                      "check the plan against the measured sizes"));
+          .orElseGet(() ->
+              taking(
+                  ChangeGrowth.of(map, Optional.of(new GrowthPlanner(survey).measured(goal))),
+                  "check the plan against the measured sizes"));
     }
     Map<String, GrowthStep> firsts = new LinkedHashMap<>();
     path.moves()
@@ -107,15 +103,12 @@ public record GrowthStep(Optional<ClusterCommand> command, String text, boolean 
         survey
             .guard()
             .failure()
-            .or(
-                () ->
-                    survey.census().unavailable().stream()
-                        .findFirst()
-                        .filter(
-                            group ->
-                                plan.applied().brokenAt(cut).stream()
-                                    .anyMatch(SeenRequest::isPinnable))
-                        .map(group -> group + " has not reported its databases"));
+            .or(() ->
+                survey.census().unavailable().stream()
+                    .findFirst()
+                    .filter(group ->
+                        plan.applied().brokenAt(cut).stream().anyMatch(SeenRequest::isPinnable))
+                    .map(group -> group + " has not reported its databases"));
     if (unknown.isPresent() || plan.changes().isEmpty()) {
       return unknown.map(GrowthStep::blockedBy);
     }
@@ -149,11 +142,10 @@ public record GrowthStep(Optional<ClusterCommand> command, String text, boolean 
     boolean busy =
         survey.map().dataGroups().stream()
             .filter(other -> !survey.placed().contains(other.name()))
-            .flatMap(
-                other ->
-                    Stream.of(
-                        survey.leaders().getOrDefault(other.name(), to),
-                        other.voters().get(other.voters().size() - 1)))
+            .flatMap(other ->
+                Stream.of(
+                    survey.leaders().getOrDefault(other.name(), to),
+                    other.voters().get(other.voters().size() - 1)))
             .anyMatch(ends::contains);
     return busy
         ? Optional.of(waitingFor("another copy is under way"))

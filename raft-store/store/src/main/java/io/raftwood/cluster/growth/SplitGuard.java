@@ -100,10 +100,9 @@ public record SplitGuard(List<CutCounts> counts, Duration observed, Optional<Str
   private List<SeenRequest> select(SlotRule rule, ToLongFunction<CutCounts> count) {
     return counts.stream()
         .filter(seen -> seen.kind().isUnder(rule))
-        .map(
-            seen ->
-                new SeenRequest(
-                    seen.kind().command(), seen.kind().databaseNumbers(), count.applyAsLong(seen)))
+        .map(seen ->
+            new SeenRequest(
+                seen.kind().command(), seen.kind().databaseNumbers(), count.applyAsLong(seen)))
         .filter(seen -> seen.count() > 0)
         .toList();
   }

@@ -201,10 +201,8 @@ public record Survey(
           group.firstSlot() == 0
               ? List.of()
               : guard.brokenAt(SlotRange.ALL, group.firstSlot(), next, next::pinOf).stream()
-                  .filter(
-                      seen ->
-                          seen.databases().stream()
-                              .anyMatch(n -> !home(now, n).equals(home(next, n))))
+                  .filter(seen ->
+                      seen.databases().stream().anyMatch(n -> !home(now, n).equals(home(next, n))))
                   .toList();
       if (!broken.isEmpty()) {
         return Optional.of(

@@ -110,11 +110,8 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   @Override
   public ClusterResult adoptDefaults(SwitchCommand.AdoptDefaults command) {
     long delay = HealingPolicy.DELAY.toMillis();
-    return change(
-        map ->
-            map.healing().decided()
-                ? map
-                : map.with(map.healing().withDelay(delay)).withJson(true));
+    return change(map ->
+        map.healing().decided() ? map : map.with(map.healing().withDelay(delay)).withJson(true));
   }
 
   @Override

@@ -127,13 +127,12 @@ final class NodeDecisions {
     return rules
         .objection(command.groups())
         .map(NodeDecisions::refused)
-        .orElseGet(
-            () ->
-                become(
-                    map.with(
-                            map.nodes(),
-                            MetaVoters.kept(map.nodes(), rules.placed(command.groups()), level))
-                        .with(noted)));
+        .orElseGet(() ->
+            become(
+                map.with(
+                        map.nodes(),
+                        MetaVoters.kept(map.nodes(), rules.placed(command.groups()), level))
+                    .with(noted)));
   }
 
   private ClusterResult stored(NodeRecord changed) {

@@ -87,11 +87,10 @@ public record MetaSeats(
     return choose(zones, voters, pool.stream().filter(node -> !isHealed(node)).toList())
         .filter(chosen -> countLive(chosen) >= countLive(voters))
         .or(() -> choose(zones, voters, pool))
-        .map(
-            chosen ->
-                Stream.concat(voters.stream().filter(chosen::contains), chosen.stream())
-                    .distinct()
-                    .toList());
+        .map(chosen ->
+            Stream.concat(voters.stream().filter(chosen::contains), chosen.stream())
+                .distinct()
+                .toList());
   }
 
   private Optional<List<String>> choose(ZoneRule zones, List<String> voters, List<String> pool) {

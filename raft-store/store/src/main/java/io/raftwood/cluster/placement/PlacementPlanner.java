@@ -180,27 +180,25 @@ public final class PlacementPlanner {
    */
   public PlacementPlan heal(String dead, BiPredicate<String, List<String>> fits) {
     String zone = zones.zoneOf(dead);
-    wanted.forEach(
-        (group, voters) -> {
-          if (voters.contains(dead)
-              && (liveness.committing().contains(group) || liveness.dormant().contains(group))) {
-            candidates(group)
-                .filter(node -> zone.isEmpty() || zone.equals(zones.zoneOf(node)))
-                .filter(node -> fits.test(node, received(node, group)))
-                .min(bestHeirFirst(voters, dead))
-                .ifPresent(heir -> replace(voters, dead, Optional.of(heir)));
-          }
-        });
+    wanted.forEach((group, voters) -> {
+      if (voters.contains(dead)
+          && (liveness.committing().contains(group) || liveness.dormant().contains(group))) {
+        candidates(group)
+            .filter(node -> zone.isEmpty() || zone.equals(zones.zoneOf(node)))
+            .filter(node -> fits.test(node, received(node, group)))
+            .min(bestHeirFirst(voters, dead))
+            .ifPresent(heir -> replace(voters, dead, Optional.of(heir)));
+      }
+    });
     return new PlacementPlan(List.of(), changes());
   }
 
   /** The groups that {@code node} gets by this plan, if it also gets {@code next}. */
   private List<String> received(String node, String next) {
     return wanted.keySet().stream()
-        .filter(
-            group ->
-                group.equals(next)
-                    || wanted.get(group).contains(node) && !present(group).contains(node))
+        .filter(group ->
+            group.equals(next)
+                || wanted.get(group).contains(node) && !present(group).contains(node))
         .toList();
   }
 
@@ -257,13 +255,12 @@ public final class PlacementPlanner {
             .filter(node -> mayLead(node) && zones.leaderRank(node) == zones.leaderRank(first))
             .min(Comparator.comparingInt(node -> leads.getOrDefault(node, 0)))
             .filter(node -> leads.getOrDefault(node, 0) + 1 < burden);
-    relief.ifPresent(
-        node -> {
-          voters.remove(node);
-          voters.add(0, node);
-          leads.merge(first, -1, Integer::sum);
-          leads.merge(node, 1, Integer::sum);
-        });
+    relief.ifPresent(node -> {
+      voters.remove(node);
+      voters.add(0, node);
+      leads.merge(first, -1, Integer::sum);
+      leads.merge(node, 1, Integer::sum);
+    });
     return relief.isPresent();
   }
 
@@ -310,13 +307,12 @@ public final class PlacementPlanner {
 
   /** Moves as few replicas as it takes to keep the {@link ZoneRule}, or to come closer to it. */
   public PlacementPlan repairZones() {
-    wanted.forEach(
-        (group, voters) -> {
-          boolean moved = true;
-          while (moved && zones.excess(voters) > 0) {
-            moved = move(group, (from, to) -> zones.gainsBy(voters, from, to));
-          }
-        });
+    wanted.forEach((group, voters) -> {
+      boolean moved = true;
+      while (moved && zones.excess(voters) > 0) {
+        moved = move(group, (from, to) -> zones.gainsBy(voters, from, to));
+      }
+    });
     return new PlacementPlan(List.of(), changes());
   }
 
@@ -325,25 +321,24 @@ public final class PlacementPlanner {
    * places left; for one that is draining the node with the fewest replicas steps in.
    */
   public PlacementPlan lead(Map<String, List<String>> firsts) {
-    wanted.forEach(
-        (group, present) -> {
-          List<String> voters = firsts.getOrDefault(group, present);
-          int size = Math.max(present.size(), voters.size());
-          List<String> all = new ArrayList<>(voters);
-          present.stream()
-              .sorted(Comparator.comparingInt(node -> zones.count(voters, zones.zoneOf(node))))
-              .filter(node -> !all.contains(node) && all.size() < size)
-              .filter(node -> map.node(node).map(NodeRecord::standing).equals(ACTIVE))
-              .forEach(all::add);
-          wanted.put(group, all);
-          while (all.size() < size) {
-            Optional<String> more = heir(group, NOBODY);
-            if (more.isEmpty()) {
-              break;
-            }
-            all.add(more.get());
-          }
-        });
+    wanted.forEach((group, present) -> {
+      List<String> voters = firsts.getOrDefault(group, present);
+      int size = Math.max(present.size(), voters.size());
+      List<String> all = new ArrayList<>(voters);
+      present.stream()
+          .sorted(Comparator.comparingInt(node -> zones.count(voters, zones.zoneOf(node))))
+          .filter(node -> !all.contains(node) && all.size() < size)
+          .filter(node -> map.node(node).map(NodeRecord::standing).equals(ACTIVE))
+          .forEach(all::add);
+      wanted.put(group, all);
+      while (all.size() < size) {
+        Optional<String> more = heir(group, NOBODY);
+        if (more.isEmpty()) {
+          break;
+        }
+        all.add(more.get());
+      }
+    });
     return plan(List.of());
   }
 

@@ -85,12 +85,11 @@ public final class PlacementRules {
       return Optional.of("the meta group has at most " + MetaVoters.MAX + " voters");
     }
     return voters.stream()
-        .filter(
-            name ->
-                map.node(name)
-                    .filter(NodeRecord::registered)
-                    .filter(node -> node.standing() != MemberState.LEAVING)
-                    .isEmpty())
+        .filter(name ->
+            map.node(name)
+                .filter(NodeRecord::registered)
+                .filter(node -> node.standing() != MemberState.LEAVING)
+                .isEmpty())
         .map(name -> "node " + name + " cannot vote in the meta group")
         .findFirst();
   }
@@ -116,13 +115,12 @@ public final class PlacementRules {
   /** The groups after applying {@code wishes}, which must be valid. */
   public List<GroupRecord> placed(List<GroupPreference> wishes) {
     return map.groups().stream()
-        .map(
-            group ->
-                wishes.stream()
-                    .filter(wish -> wish.group().equals(group.name()))
-                    .findFirst()
-                    .map(wish -> placed(group, wish.voters()))
-                    .orElse(group))
+        .map(group ->
+            wishes.stream()
+                .filter(wish -> wish.group().equals(group.name()))
+                .findFirst()
+                .map(wish -> placed(group, wish.voters()))
+                .orElse(group))
         .toList();
   }
 

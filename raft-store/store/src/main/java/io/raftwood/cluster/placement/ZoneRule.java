@@ -102,10 +102,9 @@ public final class ZoneRule {
         .map(this::zoneOf)
         .filter(zone -> count(voters, zone) > share(voters.size()))
         .findFirst()
-        .map(
-            zone ->
-                "zone %s has %d of the %d voters of %s"
-                    .formatted(zone, count(voters, zone), voters.size(), group));
+        .map(zone ->
+            "zone %s has %d of the %d voters of %s"
+                .formatted(zone, count(voters, zone), voters.size(), group));
   }
 
   /** The place of a node's zone among those in which leaders are preferred; behind all if none. */

@@ -91,9 +91,8 @@ final class ComparisonRun {
     }
     CompletableFuture<Copy> second = copyOf(1, ReadConsistency.LOCAL);
     return first
-        .handle(
-            (copy, failure) ->
-                failure == null ? withSecond(copy, second, 2) : gather(1, Optional.empty()))
+        .handle((copy, failure) ->
+            failure == null ? withSecond(copy, second, 2) : gather(1, Optional.empty()))
         .thenCompose(copies -> copies);
   }
 
@@ -101,11 +100,10 @@ final class ComparisonRun {
   private CompletableFuture<List<Copy>> withSecond(
       Copy first, CompletableFuture<Copy> second, int next) {
     return second
-        .handle(
-            (copy, failure) ->
-                failure == null
-                    ? CompletableFuture.completedFuture(List.of(first, copy))
-                    : gather(next, Optional.of(first)))
+        .handle((copy, failure) ->
+            failure == null
+                ? CompletableFuture.completedFuture(List.of(first, copy))
+                : gather(next, Optional.of(first)))
         .thenCompose(copies -> copies);
   }
 
@@ -159,9 +157,9 @@ final class ComparisonRun {
         return CompletableFuture.completedFuture(
             new Finding(new Diverged(group.name(), first, second), false));
       case FIRST_BEHIND:
-        return readAgain(first, second, readsLeft, (copy) -> settle(copy, second, readsLeft - 1));
+        return readAgain(first, second, readsLeft, copy -> settle(copy, second, readsLeft - 1));
       default:
-        return readAgain(second, first, readsLeft, (copy) -> settle(first, copy, readsLeft - 1));
+        return readAgain(second, first, readsLeft, copy -> settle(first, copy, readsLeft - 1));
     }
   }
 
@@ -174,9 +172,8 @@ final class ComparisonRun {
     Deadline half =
         Deadline.after(Duration.ofNanos(Math.max(0, options.deadline().remainingNanos() / 2)));
     return observe(behind.node(), ReadConsistency.LINEARIZABLE, half)
-        .handle(
-            (copy, failure) ->
-                failure == null ? goOn.with(copy) : CompletableFuture.completedFuture(unsettled))
+        .handle((copy, failure) ->
+            failure == null ? goOn.with(copy) : CompletableFuture.completedFuture(unsettled))
         .thenCompose(found -> found);
   }
 

@@ -87,9 +87,8 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
     List<Integer> left =
         Databases.used(group).stream()
             .filter(database -> database >= first)
-            .filter(
-                database ->
-                    isForTags() ? rule.pinOf(database).isEmpty() : canMove(database, present))
+            .filter(database ->
+                isForTags() ? rule.pinOf(database).isEmpty() : canMove(database, present))
             .toList();
     if (left.isEmpty()) {
       return new Page("", Bytes.EMPTY);

@@ -18,26 +18,24 @@ import java.util.function.LongSupplier;
 record SortedSetPages(QueryContext context) {
   KvResult byRank(KvQuery.RangeByRank query) {
     return refusal(query.table())
-        .orElseGet(
-            () -> {
-              PageCollector walk = walk(query.offset(), query.size(), query.withScores());
-              return pageFrom(walk, query.table(), 0, Long.MAX_VALUE);
-            });
+        .orElseGet(() -> {
+          PageCollector walk = walk(query.offset(), query.size(), query.withScores());
+          return pageFrom(walk, query.table(), 0, Long.MAX_VALUE);
+        });
   }
 
   KvResult byScore(KvQuery.RangeByScore query) {
     return refusal(query.table())
-        .orElseGet(
-            () -> {
-              PageCollector walk = walk(query.offset(), query.size(), query.withScores());
-              ScoreIndex index = new ScoreIndex(query.table());
-              if (query.offset() == 0) {
-                StorageCursor rows = index.fromScore(context.view(), query.min());
-                return page(walk, index, rows, query.max(), () -> 0);
-              }
-              long first = index.rank(context.view(), query.min());
-              return pageFrom(walk, query.table(), first, query.max());
-            });
+        .orElseGet(() -> {
+          PageCollector walk = walk(query.offset(), query.size(), query.withScores());
+          ScoreIndex index = new ScoreIndex(query.table());
+          if (query.offset() == 0) {
+            StorageCursor rows = index.fromScore(context.view(), query.min());
+            return page(walk, index, rows, query.max(), () -> 0);
+          }
+          long first = index.rank(context.view(), query.min());
+          return pageFrom(walk, query.table(), first, query.max());
+        });
   }
 
   private PageCollector walk(long offset, int size, boolean withScores) {

@@ -35,9 +35,8 @@ final class WholeKeys {
       Optional<Bytes> object =
           Optional.of(item.item())
               .filter(ElementItem::isOne)
-              .map(
-                  element ->
-                      Bytes.of(item.database()).concat(ElementItem.decode(element).object()));
+              .map(element ->
+                  Bytes.of(item.database()).concat(ElementItem.decode(element).object()));
       if (object.isEmpty() || !object.equals(last)) {
         keys.add(new ArrayList<>());
       }

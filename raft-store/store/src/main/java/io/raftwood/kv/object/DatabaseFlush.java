@@ -127,10 +127,8 @@ public final class DatabaseFlush {
     }
     Catalogues.clearKeys(database);
     new PoppedKeys(database.batch()).forgetAll(group.revision());
-    spared.forEach(
-        (name, row) ->
-            new StoredRecord(group.unwatched(), RecordId.key(name))
-                .write(row, StoredObject::giveWay));
+    spared.forEach((name, row) ->
+        new StoredRecord(group.unwatched(), RecordId.key(name)).write(row, StoredObject::giveWay));
     return true;
   }
 

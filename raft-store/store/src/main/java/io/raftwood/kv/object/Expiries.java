@@ -56,10 +56,8 @@ public final class Expiries {
     StorageView rows = Databases.in(database, group.view());
     double strings =
         new SlotSample(rows, ownership, RowKeys::keys)
-            .share(
-                (key, row) ->
-                    RecordLocation.withoutValue(rows, RowKeys.recordId(key), row).expiryMillis()
-                        != 0);
+            .share((key, row) ->
+                RecordLocation.withoutValue(rows, RowKeys.recordId(key), row).expiryMillis() != 0);
     double objects =
         new SlotSample(rows, ownership, ObjectKeys::heads)
             .share((key, head) -> ObjectRow.decode(head).expiryMillis() != 0);

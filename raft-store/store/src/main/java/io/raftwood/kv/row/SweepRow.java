@@ -49,11 +49,10 @@ public record SweepRow(Phase phase, Bytes next, Optional<KeyRange> orphans, long
   /** The database to sweep now. Database 0 comes last, so its row tells whether there is any. */
   public static Optional<Integer> nextDatabase(StorageView group) {
     return read(group)
-        .flatMap(
-            inFlight ->
-                Databases.used(group).stream()
-                    .filter(database -> read(Databases.in(database, group)).isPresent())
-                    .max(Comparator.naturalOrder()));
+        .flatMap(inFlight ->
+            Databases.used(group).stream()
+                .filter(database -> read(Databases.in(database, group)).isPresent())
+                .max(Comparator.naturalOrder()));
   }
 
   public static void begin(StorageBatch database, Phase phase) {

@@ -112,11 +112,10 @@ public final class ClusterScan {
     ScanCursor from = next.orElseThrow();
     Bytes place = (from.place().isEmpty() ? ScanCursor.atSlot(from.slot()) : from).place();
     return MergedPage.read(shards, from.firstSlot(), request.size(), new Keys(place))
-        .thenAccept(
-            page -> {
-              records.addAll(page.items());
-              next = page.last().map(last -> new ScanCursor(0, last));
-            });
+        .thenAccept(page -> {
+          records.addAll(page.items());
+          next = page.last().map(last -> new ScanCursor(0, last));
+        });
   }
 
   private CompletableFuture<Boolean> step() {
@@ -155,11 +154,10 @@ public final class ClusterScan {
     Optional<Bytes> last = page.last().filter(place -> ScanCursor.slotOf(place) < slots.to());
     if (last.isPresent()) {
       next =
-          last.map(
-              place ->
-                  ScanCursor.slotOf(place) < firstSlot
-                      ? ScanCursor.atSlot(place.at(0), firstSlot)
-                      : new ScanCursor(slots.from(), place));
+          last.map(place ->
+              ScanCursor.slotOf(place) < firstSlot
+                  ? ScanCursor.atSlot(place.at(0), firstSlot)
+                  : new ScanCursor(slots.from(), place));
       return false;
     }
     if (!rest.hasNext()) {

@@ -58,12 +58,11 @@ public final class MergedPage<T> {
         shards.stream()
             .sorted(Comparator.comparing(shard -> shard.group().slots().to() <= slot))
             .iterator();
-    return StepLoop.run(
-            () ->
-                source
-                    .read(rest.next(), page.last)
-                    .thenAccept(page::add)
-                    .thenApply(added -> rest.hasNext()))
+    return StepLoop.run(() ->
+            source
+                .read(rest.next(), page.last)
+                .thenAccept(page::add)
+                .thenApply(added -> rest.hasNext()))
         .thenApply(done -> new Part<>(List.copyOf(page.byPlace.values()), page.last));
   }
 

@@ -93,23 +93,21 @@ final class NodeReplicas {
   private CompletableFuture<KvResult> ask(String group, KvQuery query, int retries) {
     return replies
         .of(group, options, () -> consistencyIn(group).thenCompose(as -> read(group, query, as)))
-        .exceptionallyCompose(
-            failure -> {
-              if (options.deadline().remainingMillis() <= PAUSE_MILLIS) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              return mayCatchUp(group, failure)
-                  .thenCompose(
-                      runs -> {
-                        leaderless.remove(group);
-                        if (runs) {
-                          return askLater(group, query, retries);
-                        }
-                        return retries > 0 && mayLagBehindSplit(failure)
-                            ? askLater(group, query, retries - 1)
-                            : CompletableFuture.failedFuture(failure);
-                      });
-            });
+        .exceptionallyCompose(failure -> {
+          if (options.deadline().remainingMillis() <= PAUSE_MILLIS) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          return mayCatchUp(group, failure)
+              .thenCompose(runs -> {
+                leaderless.remove(group);
+                if (runs) {
+                  return askLater(group, query, retries);
+                }
+                return retries > 0 && mayLagBehindSplit(failure)
+                    ? askLater(group, query, retries - 1)
+                    : CompletableFuture.failedFuture(failure);
+              });
+        });
   }
 
   private CompletableFuture<KvResult> askLater(String group, KvQuery query, int retries) {
@@ -128,15 +126,14 @@ final class NodeReplicas {
       return CompletableFuture.completedFuture(ReadConsistency.LINEARIZABLE);
     }
     return lacksLeader(group)
-        .thenApply(
-            lacks -> {
-              if (!lacks) {
-                return ReadConsistency.LINEARIZABLE;
-              }
-              // Groups lose their leaders together, and waiting for each in turn takes too long.
-              hosted.forEach(shard -> lacksLeader(shard.name()));
-              return ReadConsistency.LOCAL;
-            });
+        .thenApply(lacks -> {
+          if (!lacks) {
+            return ReadConsistency.LINEARIZABLE;
+          }
+          // Groups lose their leaders together, and waiting for each in turn takes too long.
+          hosted.forEach(shard -> lacksLeader(shard.name()));
+          return ReadConsistency.LOCAL;
+        });
   }
 
   /** Whether a read of the group falls back. A replica that merely lags is no reason to. */

@@ -79,18 +79,15 @@ public final class PeerStats {
 
   private CompletableFuture<Replicated<KvResult>> sumTables() {
     return StepLoop.run(this::nextTables)
-        .thenApply(
-            done ->
-                replicas.together(
-                    tableCount > TABLES_MAX ? new KvResult.PageTooLarge() : merged()));
+        .thenApply(done ->
+            replicas.together(tableCount > TABLES_MAX ? new KvResult.PageTooLarge() : merged()));
   }
 
   private CompletableFuture<Void> eachGroup(KvQuery query) {
-    return StepLoop.run(
-        () ->
-            replicas.hasNext()
-                ? replicas.ask(replicas.next(), query).thenApply(this::add)
-                : CompletableFuture.completedFuture(false));
+    return StepLoop.run(() ->
+        replicas.hasNext()
+            ? replicas.ask(replicas.next(), query).thenApply(this::add)
+            : CompletableFuture.completedFuture(false));
   }
 
   private CompletableFuture<Boolean> nextTables() {
@@ -128,9 +125,8 @@ public final class PeerStats {
 
   private KvResult.Tables merged() {
     List<TableStats> all = new ArrayList<>(tableCount);
-    tables.forEach(
-        (name, kinds) ->
-            kinds.forEach((kind, figures) -> all.add(new TableStats(kind, name, figures))));
+    tables.forEach((name, kinds) ->
+        kinds.forEach((kind, figures) -> all.add(new TableStats(kind, name, figures))));
     return new KvResult.Tables(all, true);
   }
 }

@@ -48,15 +48,14 @@ final class RangePart {
             request.folders());
     return groups
         .query(group, query, options)
-        .thenCompose(
-            reply -> {
-              if (reply.value() instanceof KvResult.WrongKind) {
-                kind = kind.otherOfTables();
-                return ask(groups, limit, options);
-              }
-              take(reply);
-              return CompletableFuture.completedFuture(null);
-            });
+        .thenCompose(reply -> {
+          if (reply.value() instanceof KvResult.WrongKind) {
+            kind = kind.otherOfTables();
+            return ask(groups, limit, options);
+          }
+          take(reply);
+          return CompletableFuture.completedFuture(null);
+        });
   }
 
   private void take(Replicated<KvResult> reply) {

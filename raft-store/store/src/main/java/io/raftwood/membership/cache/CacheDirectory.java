@@ -68,10 +68,9 @@ public final class CacheDirectory implements AutoCloseable {
       Files.createDirectories(directory);
       FileChannel lock =
           lock(directory)
-              .orElseThrow(
-                  () ->
-                      new DataDirectoryException(
-                          "cache directory " + directory + " is in use by another process"));
+              .orElseThrow(() ->
+                  new DataDirectoryException(
+                      "cache directory " + directory + " is in use by another process"));
       CacheDirectory opened = new CacheDirectory(directory, owner, lock);
       Optional<String> found = opened.read();
       if (found.isPresent()) {

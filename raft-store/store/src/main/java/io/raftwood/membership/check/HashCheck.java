@@ -114,11 +114,10 @@ public final class HashCheck {
       // All at once: one slow replica must not use up the other groups' time.
       CompletableFuture<GroupCheck> one = check(map.get(), group, run, 1);
       var unused =
-          one.exceptionally(
-              failure -> {
-                firstFailure.completeExceptionally(failure);
-                return null;
-              });
+          one.exceptionally(failure -> {
+            firstFailure.completeExceptionally(failure);
+            return null;
+          });
       all = all.thenCombine(one, HashCheck::append);
     }
     return all.applyToEither(
@@ -150,17 +149,16 @@ public final class HashCheck {
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> barrier(group.name(), progress))
         .thenCompose(request -> hashes(map, group, request, run))
-        .thenCompose(
-            check -> {
-              boolean again =
-                  check.replicas().stream().anyMatch(HashCheck::skipped)
-                      && attempt < BARRIERS_MAX
-                      && !progress.nextDeadline().passed()
-                      && !progress.isCancelled();
-              return again
-                  ? check(map, group, run, attempt + 1)
-                  : CompletableFuture.completedFuture(check);
-            });
+        .thenCompose(check -> {
+          boolean again =
+              check.replicas().stream().anyMatch(HashCheck::skipped)
+                  && attempt < BARRIERS_MAX
+                  && !progress.nextDeadline().passed()
+                  && !progress.isCancelled();
+          return again
+              ? check(map, group, run, attempt + 1)
+              : CompletableFuture.completedFuture(check);
+        });
   }
 
   private CompletableFuture<StateHashRequest> barrier(String group, JobProgress progress) {
@@ -176,13 +174,12 @@ public final class HashCheck {
     return barriers
         .barrier(group, id, deadline)
         .thenApply(index -> new StateHashRequest(group, id, index))
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof OutcomeUnknownException
-                        && attempt < BARRIERS_MAX
-                        && !deadline.passed()
-                    ? barrier(group, deadline, attempt + 1)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof OutcomeUnknownException
+                    && attempt < BARRIERS_MAX
+                    && !deadline.passed()
+                ? barrier(group, deadline, attempt + 1)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<GroupCheck> hashes(

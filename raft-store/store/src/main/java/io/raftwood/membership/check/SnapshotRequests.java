@@ -66,19 +66,17 @@ public final class SnapshotRequests {
       String group, NodeRecord node, JobProgress progress, Deadline deadline) {
     Executor later = CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     return ask(group, node, progress)
-        .thenCompose(
-            report -> {
-              CompletableFuture<SnapshotReport> last = CompletableFuture.completedFuture(report);
-              boolean again =
-                  report.detail().contains(GroupControl.BUSY)
-                      && progress.isOpenEnded()
-                      && !deadline.passed()
-                      && !progress.isCancelled();
-              return again
-                  ? last.thenComposeAsync(
-                      busy -> takeWhenFree(group, node, progress, deadline), later)
-                  : last;
-            });
+        .thenCompose(report -> {
+          CompletableFuture<SnapshotReport> last = CompletableFuture.completedFuture(report);
+          boolean again =
+              report.detail().contains(GroupControl.BUSY)
+                  && progress.isOpenEnded()
+                  && !deadline.passed()
+                  && !progress.isCancelled();
+          return again
+              ? last.thenComposeAsync(busy -> takeWhenFree(group, node, progress, deadline), later)
+              : last;
+        });
   }
 
   private CompletableFuture<SnapshotReport> ask(
@@ -93,9 +91,7 @@ public final class SnapshotRequests {
             PAUSE)
         .thenApply(MembershipStepReply::decode)
         .thenApply(reply -> new SnapshotReport(group, node.name(), reply.done(), reply.detail()))
-        .exceptionally(
-            failure ->
-                new SnapshotReport(
-                    group, node.name(), false, "no answer: " + failure.getMessage()));
+        .exceptionally(failure ->
+            new SnapshotReport(group, node.name(), false, "no answer: " + failure.getMessage()));
   }
 }

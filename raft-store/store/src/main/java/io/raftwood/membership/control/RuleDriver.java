@@ -169,14 +169,12 @@ public final class RuleDriver {
   private void once(String name, Supplier<CompletableFuture<?>> step) {
     if (busy.add(name)) {
       step.get()
-          .whenComplete(
-              (done, failure) -> {
-                if (failure != null) {
-                  LOG.info(
-                      "slot rule: the step '{}' will be repeated: {}", name, failure.getMessage());
-                }
-                busy.remove(name);
-              });
+          .whenComplete((done, failure) -> {
+            if (failure != null) {
+              LOG.info("slot rule: the step '{}' will be repeated: {}", name, failure.getMessage());
+            }
+            busy.remove(name);
+          });
     }
   }
 }

@@ -125,11 +125,10 @@ final class SplitDriver {
           parent,
           snapshot
               .apply(split.parent())
-              .thenCompose(
-                  taken ->
-                      tell(
-                          new SplitStep.Clone(
-                              split.parent(), split.cut(), map.votersOf(split.parent())))));
+              .thenCompose(taken ->
+                  tell(
+                      new SplitStep.Clone(
+                          split.parent(), split.cut(), map.votersOf(split.parent())))));
     }
   }
 
@@ -155,11 +154,10 @@ final class SplitDriver {
     run(
         replica,
         meta.catchUp(Deadline.after(STEP_TIME))
-            .thenCompose(
-                current ->
-                    isWanted(replica.group())
-                        ? CompletableFuture.completedFuture(null)
-                        : propose(replica, cancel)));
+            .thenCompose(current ->
+                isWanted(replica.group())
+                    ? CompletableFuture.completedFuture(null)
+                    : propose(replica, cancel)));
   }
 
   private boolean isWanted(String parent) {
@@ -183,15 +181,12 @@ final class SplitDriver {
 
   private void run(RaftGroup replica, CompletableFuture<?> step) {
     busy.add(replica.group());
-    step.whenComplete(
-        (done, failure) -> {
-          if (failure != null) {
-            LOG.info(
-                "{}: a step of its split will be repeated: {}",
-                replica.group(),
-                failure.getMessage());
-          }
-          busy.remove(replica.group());
-        });
+    step.whenComplete((done, failure) -> {
+      if (failure != null) {
+        LOG.info(
+            "{}: a step of its split will be repeated: {}", replica.group(), failure.getMessage());
+      }
+      busy.remove(replica.group());
+    });
   }
 }

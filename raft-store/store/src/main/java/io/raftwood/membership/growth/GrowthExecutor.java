@@ -49,13 +49,12 @@ public final class GrowthExecutor {
           surveyor
               .survey(map.get())
               .thenAccept(survey -> GrowthStep.next(survey).ifPresent(this::take))
-              .whenComplete(
-                  (done, failure) -> {
-                    surveying.set(false);
-                    if (failure != null) {
-                      LOG.warn("growth: no step: {}", failure.toString());
-                    }
-                  });
+              .whenComplete((done, failure) -> {
+                surveying.set(false);
+                if (failure != null) {
+                  LOG.warn("growth: no step: {}", failure.toString());
+                }
+              });
     }
   }
 

@@ -70,13 +70,12 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
     Supplier<CompletableFuture<Survey>> again = () -> make(planning, deadline, REPETITIONS_MAX);
     return newest(deadline)
         .thenCompose(planning)
-        .thenCompose(
-            planned -> {
-              CompletableFuture<List<String>> warnings = warnings(planned.survey(), deadline);
-              CompletableFuture<Survey> begun =
-                  warnings.thenCompose(known -> propose(planned, deadline, again));
-              return begun.thenCombine(warnings, Plan::new);
-            });
+        .thenCompose(planned -> {
+          CompletableFuture<List<String>> warnings = warnings(planned.survey(), deadline);
+          CompletableFuture<Survey> begun =
+              warnings.thenCompose(known -> propose(planned, deadline, again));
+          return begun.thenCombine(warnings, Plan::new);
+        });
   }
 
   private CompletableFuture<List<String>> warnings(Survey survey, Deadline deadline) {
@@ -153,11 +152,10 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
         .thenApply(choice)
         .thenCompose(
             goal -> withGoal(map, goal.isMetBy(map) ? Optional.empty() : Optional.of(goal)))
-        .thenApply(
-            planned -> {
-              planned.command().goal().ifPresent(goal -> demandSplits(planned.survey(), goal));
-              return planned;
-            });
+        .thenApply(planned -> {
+          planned.command().goal().ifPresent(goal -> demandSplits(planned.survey(), goal));
+          return planned;
+        });
   }
 
   private static void demandSplits(Survey survey, GrowthGoal goal) {
@@ -195,14 +193,12 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
     }
     return surveyor
         .survey(map, true)
-        .thenApply(
-            survey -> {
-              GrowthPlanner.refuse(survey.absentNode().filter(why -> !force));
-              GrowthPlanner.refuse(survey.splitObstacle(parent, cut, force));
-              return new Planned(
-                  survey,
-                  ChangeGrowth.of(map, Optional.empty()).with(new SplitStep.Begin(group, cut)));
-            });
+        .thenApply(survey -> {
+          GrowthPlanner.refuse(survey.absentNode().filter(why -> !force));
+          GrowthPlanner.refuse(survey.splitObstacle(parent, cut, force));
+          return new Planned(
+              survey, ChangeGrowth.of(map, Optional.empty()).with(new SplitStep.Begin(group, cut)));
+        });
   }
 
   private CompletableFuture<Planned> planCancel(ClusterMap map) {
@@ -244,15 +240,14 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
   private CompletableFuture<Survey> propose(
       Planned planned, Deadline deadline, Supplier<CompletableFuture<Survey>> again) {
     return meta.propose(planned.command(), deadline)
-        .thenCompose(
-            result -> {
-              if (result instanceof ClusterResult.InvalidPlacement invalid) {
-                throw new PlanRefusedException(invalid.reason());
-              }
-              return result instanceof ClusterResult.Accepted
-                  ? CompletableFuture.completedFuture(planned.survey().on(map()))
-                  : again.get();
-            });
+        .thenCompose(result -> {
+          if (result instanceof ClusterResult.InvalidPlacement invalid) {
+            throw new PlanRefusedException(invalid.reason());
+          }
+          return result instanceof ClusterResult.Accepted
+              ? CompletableFuture.completedFuture(planned.survey().on(map()))
+              : again.get();
+        });
   }
 
   private CompletableFuture<ClusterMap> newest(Deadline deadline) {

@@ -77,13 +77,12 @@ public final class GuardClient {
           all.subList(from, Math.min(all.size(), from + GuardMachine.REPORT_KINDS_MAX));
       inFlight.add(
           meta.write(GuardMachine.report(part))
-              .whenComplete(
-                  (done, failure) -> {
-                    // If the outcome is unknown, counting twice is the harmless mistake.
-                    if (failure != null) {
-                      part.forEach(crossings::putBack);
-                    }
-                  }));
+              .whenComplete((done, failure) -> {
+                // If the outcome is unknown, counting twice is the harmless mistake.
+                if (failure != null) {
+                  part.forEach(crossings::putBack);
+                }
+              }));
     }
   }
 

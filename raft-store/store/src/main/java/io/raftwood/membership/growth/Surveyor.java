@@ -69,10 +69,9 @@ public record Surveyor(
     List<NodeRecord> nodes =
         map.nodes().stream().filter(node -> live.contains(node.name())).toList();
     return usages(transport, nodes)
-        .thenCompose(
-            usages ->
-                census.thenCombineAsync(
-                    seen, (sizes, known) -> observed(map, usages, known, sizes), executor));
+        .thenCompose(usages ->
+            census.thenCombineAsync(
+                seen, (sizes, known) -> observed(map, usages, known, sizes), executor));
   }
 
   /** The usage of those {@code nodes} that reply, by name. */
@@ -91,11 +90,10 @@ public record Surveyor(
     Map<String, T> replies = new ConcurrentHashMap<>();
     return CompletableFuture.allOf(
             nodes.stream()
-                .map(
-                    node ->
-                        transport
-                            .call(node.raft(), kind, request, TIMEOUT)
-                            .thenAccept(bytes -> replies.put(node.name(), reply.decode(bytes))))
+                .map(node ->
+                    transport
+                        .call(node.raft(), kind, request, TIMEOUT)
+                        .thenAccept(bytes -> replies.put(node.name(), reply.decode(bytes))))
                 .toArray(CompletableFuture<?>[]::new))
         .handle((done, failure) -> replies);
   }
@@ -106,22 +104,19 @@ public record Surveyor(
     return CompletableFuture.allOf(
             map.nodes().stream()
                 .filter(node -> live.contains(node.name()))
-                .map(
-                    node ->
-                        transport.call(
-                            node.raft(), PeerMessageKind.GUARD_FLUSH, Bytes.EMPTY, TIMEOUT))
+                .map(node ->
+                    transport.call(node.raft(), PeerMessageKind.GUARD_FLUSH, Bytes.EMPTY, TIMEOUT))
                 .toArray(CompletableFuture<?>[]::new))
         .handle((done, failure) -> failure == null);
   }
 
   private CompletableFuture<SplitGuard> currentGuard(ClusterMap map) {
     return flushGuard(map)
-        .thenCompose(
-            all ->
-                guard
-                    .read()
-                    .thenApply(
-                        read -> all ? read : read.lacking("a node has not reported its requests")))
+        .thenCompose(all ->
+            guard
+                .read()
+                .thenApply(
+                    read -> all ? read : read.lacking("a node has not reported its requests")))
         .exceptionally(failure -> SplitGuard.EMPTY.lacking("the meta group does not respond"));
   }
 

@@ -188,15 +188,14 @@ public final class Healer {
       long now = wallClock.getAsLong();
       proposal =
           propose(new PlacementCommand.Heal(dead.name(), moves.get(), map.epoch(), now))
-              .whenComplete(
-                  (result, failure) -> {
-                    boolean certain = result instanceof ClusterResult.Accepted;
-                    if (certain
-                        || failure != null
-                            && Futures.cause(failure) instanceof OutcomeUnknownException) {
-                      audit.healed(dead.name(), moves.get(), certain);
-                    }
-                  });
+              .whenComplete((result, failure) -> {
+                boolean certain = result instanceof ClusterResult.Accepted;
+                if (certain
+                    || failure != null
+                        && Futures.cause(failure) instanceof OutcomeUnknownException) {
+                  audit.healed(dead.name(), moves.get(), certain);
+                }
+              });
     }
     return Optional.empty();
   }
@@ -207,12 +206,11 @@ public final class Healer {
 
   private void audit(Map<String, String> reasons) {
     audited.keySet().retainAll(reasons.keySet());
-    reasons.forEach(
-        (dead, reason) -> {
-          if (!reason.equals(audited.put(dead, reason))) {
-            audit.held(dead, reason);
-          }
-        });
+    reasons.forEach((dead, reason) -> {
+      if (!reason.equals(audited.put(dead, reason))) {
+        audit.held(dead, reason);
+      }
+    });
   }
 
   /** An alarm for each node that should have been healed by now. */

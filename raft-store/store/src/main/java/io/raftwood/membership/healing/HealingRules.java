@@ -49,12 +49,10 @@ final class HealingRules {
   /** Whether all data groups are known to do without the node called {@code name}. */
   boolean isReplaced(String name) {
     return map.node(name).stream()
-        .allMatch(
-            node ->
-                map.dataGroups().stream()
-                    .map(group -> groups.observe(map, group.name()))
-                    .allMatch(
-                        seen -> seen.filter(now -> !now.actual().on(node.raft())).isPresent()));
+        .allMatch(node ->
+            map.dataGroups().stream()
+                .map(group -> groups.observe(map, group.name()))
+                .allMatch(seen -> seen.filter(now -> !now.actual().on(node.raft())).isPresent()));
   }
 
   /** The nodes that have to agree that a node is dead. */
@@ -138,13 +136,12 @@ final class HealingRules {
 
   private static long bytes(List<String> received, Map<String, NodeUsage> usages) {
     return received.stream()
-        .mapToLong(
-            group ->
-                usages.values().stream()
-                    .flatMap(usage -> usage.replica(group).stream())
-                    .mapToLong(NodeUsage.Replica::bytes)
-                    .max()
-                    .orElse(0))
+        .mapToLong(group ->
+            usages.values().stream()
+                .flatMap(usage -> usage.replica(group).stream())
+                .mapToLong(NodeUsage.Replica::bytes)
+                .max()
+                .orElse(0))
         .sum();
   }
 

@@ -141,9 +141,8 @@ public final class ClusterHandshake {
         plan.nodes().forEach(node -> others.put(node.name(), node.raft()));
       }
       self.formation()
-          .ifPresent(
-              formation ->
-                  formation.members().forEach(node -> others.put(node.name(), node.raft())));
+          .ifPresent(formation ->
+              formation.members().forEach(node -> others.put(node.name(), node.raft())));
     }
     others.remove(self.name());
     return others;
@@ -172,16 +171,15 @@ public final class ClusterHandshake {
     transport
         .call(address, PeerMessageKind.HELLO, request, POLL_TIMEOUT)
         .thenApply(HelloCodec::decodeReply)
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure == null) {
-                replies.put(name, reply);
-              } else {
-                replies.remove(name);
-                undecodable(name, failure);
-              }
-              outstanding.remove(name);
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure == null) {
+            replies.put(name, reply);
+          } else {
+            replies.remove(name);
+            undecodable(name, failure);
+          }
+          outstanding.remove(name);
+        });
   }
 
   private static void undecodable(String name, Throwable failure) {

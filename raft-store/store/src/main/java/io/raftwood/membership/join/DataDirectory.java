@@ -187,13 +187,12 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
     try {
       Files.createDirectories(directory);
       return DirectoryLock.tryLock(directory.resolve(LOCK_FILE))
-          .orElseThrow(
-              () ->
-                  new DataDirectoryException(
-                      "data directory "
-                          + directory
-                          + " is in use by another process: stop that one first, or configure"
-                          + " another directory"));
+          .orElseThrow(() ->
+              new DataDirectoryException(
+                  "data directory "
+                      + directory
+                      + " is in use by another process: stop that one first, or configure"
+                      + " another directory"));
     } catch (IOException e) {
       throw new DataDirectoryException(
           "cannot use data directory " + IoErrors.describe(directory, e), e);

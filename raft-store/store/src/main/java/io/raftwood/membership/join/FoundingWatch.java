@@ -54,11 +54,10 @@ public final class FoundingWatch implements PeerService {
    */
   public CompletableFuture<Optional<JoinOutcome.Refused>> listen(Executor later) {
     LOG.info("node '{}' is waiting for a cluster that lists it, before it founds one", self.name());
-    later.execute(
-        () -> {
-          over = true;
-          endIfIdle();
-        });
+    later.execute(() -> {
+      over = true;
+      endIfIdle();
+    });
     return outcome;
   }
 
@@ -87,11 +86,10 @@ public final class FoundingWatch implements PeerService {
             .call(address, PeerMessageKind.HELLO, HelloCodec.encode(hello), ASK_TIME)
             .thenApply(HelloCodec::decodeReply)
             .thenAccept(reply -> reply.map().filter(self::isListedIn).ifPresent(this::refuse))
-            .whenComplete(
-                (done, failure) -> {
-                  outstanding.remove(address);
-                  endIfIdle();
-                });
+            .whenComplete((done, failure) -> {
+              outstanding.remove(address);
+              endIfIdle();
+            });
   }
 
   private void refuse(ClusterMap map) {

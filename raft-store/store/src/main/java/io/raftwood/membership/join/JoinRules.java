@@ -141,10 +141,8 @@ final class JoinRules {
         .or(() -> neverAgreed(formation))
         .or(() -> rolledBackStarts(node))
         .or(this::rolledBackLog)
-        .orElseGet(
-            () ->
-                new JoinStep.Enter(
-                    formation, node.index(), facts.newestMap(formation.clusterId())));
+        .orElseGet(() ->
+            new JoinStep.Enter(formation, node.index(), facts.newestMap(formation.clusterId())));
   }
 
   /** The nodes that have replied may not yet know a node that was just added. */
@@ -174,9 +172,8 @@ final class JoinRules {
   private Optional<JoinStep> address(Optional<NodeRecord> known) {
     FormationPlan.Node configured = facts.plan().node(self.name()).orElseThrow();
     return known
-        .filter(
-            node ->
-                !node.http().equals(configured.http()) || !node.raft().equals(configured.raft()))
+        .filter(node ->
+            !node.http().equals(configured.http()) || !node.raft().equals(configured.raft()))
         .map(node -> JoinRefusals.addressDiffers(node, configured.http(), configured.raft()));
   }
 
@@ -211,13 +208,12 @@ final class JoinRules {
     Set<String> committedElsewhere = new TreeSet<>();
     facts
         .replies()
-        .forEach(
-            (name, reply) -> {
-              Optional<Formation> agreed = reply.identity().formation();
-              if (agreed.isPresent() && !agreed.get().equals(formation)) {
-                committedElsewhere.add(name);
-              }
-            });
+        .forEach((name, reply) -> {
+          Optional<Formation> agreed = reply.identity().formation();
+          if (agreed.isPresent() && !agreed.get().equals(formation)) {
+            committedElsewhere.add(name);
+          }
+        });
     return committedElsewhere.isEmpty()
         ? new JoinStep.Prepare(formation)
         : new JoinStep.Wait(committedElsewhere + " to abandon an earlier formation");

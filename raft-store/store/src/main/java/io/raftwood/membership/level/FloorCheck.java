@@ -17,7 +17,8 @@ public final class FloorCheck {
       this node's data is below feature level %d, and an earlier release runs on %s. Either \
       return this node to its former release, upgrade the cluster to %s, and run 'raftwood admin \
       level raise' first; or take a backup, stop all nodes, and start them with this release. \
-      See docs/operations/upgrades.md""";
+      See docs/operations/upgrades.md\
+      """;
 
   private final MemberLevels members;
 

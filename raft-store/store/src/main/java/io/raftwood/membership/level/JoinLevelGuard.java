@@ -75,13 +75,12 @@ public final class JoinLevelGuard {
     }
     return members
         .ask(map.get().orElseThrow().clusterId(), node.get(), level)
-        .thenCompose(
-            reply ->
-                reply
-                    .filter(said -> said.incarnation().equals(newcomer.incarnation()))
-                    .filter(said -> said.noted() >= level)
-                    .map(said -> admit(newcomer, said.noted(), proposal))
-                    .orElseGet(() -> refuse(newcomer, level)));
+        .thenCompose(reply ->
+            reply
+                .filter(said -> said.incarnation().equals(newcomer.incarnation()))
+                .filter(said -> said.noted() >= level)
+                .map(said -> admit(newcomer, said.noted(), proposal))
+                .orElseGet(() -> refuse(newcomer, level)));
   }
 
   private static <T> CompletableFuture<T> refuse(

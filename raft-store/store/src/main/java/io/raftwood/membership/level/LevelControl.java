@@ -58,11 +58,10 @@ public final class LevelControl implements LevelAdmin {
   @Override
   public CompletableFuture<LevelReport> raise() {
     return look()
-        .thenCompose(
-            found ->
-                found.ready() && found.level() < FeatureLevel.NEWEST
-                    ? ask(FeatureLevel.NEWEST)
-                    : CompletableFuture.completedFuture(found));
+        .thenCompose(found ->
+            found.ready() && found.level() < FeatureLevel.NEWEST
+                ? ask(FeatureLevel.NEWEST)
+                : CompletableFuture.completedFuture(found));
   }
 
   private CompletableFuture<LevelReport> ask(int note) {

@@ -108,13 +108,12 @@ public final class LevelRaiser {
     if (inFlight.add(group.group())) {
       int before = group.level();
       step.get()
-          .whenComplete(
-              (done, failure) -> {
-                if (group.level() > before) {
-                  LOG.info("{} is at feature level {}", group.group(), group.level());
-                }
-                inFlight.remove(group.group());
-              });
+          .whenComplete((done, failure) -> {
+            if (group.level() > before) {
+              LOG.info("{} is at feature level {}", group.group(), group.level());
+            }
+            inFlight.remove(group.group());
+          });
     }
   }
 
@@ -129,15 +128,14 @@ public final class LevelRaiser {
     return propose(meta, new KernelCommand.Raise(0, 0))
         .thenCompose(done -> mapOf(meta))
         .thenAccept(all -> requireNoted(all, level, meta, term))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                proposedInTerm = term;
-              } else if (proposedInTerm != term) {
-                newcomers.demand(FeatureLevel.OLDEST_SERVED);
-              }
-              // Else an earlier attempt may still take effect.
-            })
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            proposedInTerm = term;
+          } else if (proposedInTerm != term) {
+            newcomers.demand(FeatureLevel.OLDEST_SERVED);
+          }
+          // Else an earlier attempt may still take effect.
+        })
         .thenCompose(done -> propose(meta, new KernelCommand.RaiseLevel(level)));
   }
 

@@ -51,19 +51,17 @@ public final class MemberLevels {
     return transport
         .call(node.raft(), PeerMessageKind.FEATURE_LEVEL, question, TIMEOUT)
         .thenApply(LevelResponse::decode)
-        .handle(
-            (reply, failure) -> {
-              if (failure == null) {
-                heard.put(node.name(), new Heard(Optional.of(reply), ""));
-                return Optional.of(reply);
-              }
-              String why = String.valueOf(failure.getMessage());
-              heard.compute(
-                  node.name(),
-                  (name, before) ->
-                      new Heard(before == null ? Optional.empty() : before.reply(), why));
-              return Optional.empty();
-            });
+        .handle((reply, failure) -> {
+          if (failure == null) {
+            heard.put(node.name(), new Heard(Optional.of(reply), ""));
+            return Optional.of(reply);
+          }
+          String why = String.valueOf(failure.getMessage());
+          heard.compute(
+              node.name(),
+              (name, before) -> new Heard(before == null ? Optional.empty() : before.reply(), why));
+          return Optional.empty();
+        });
   }
 
   /** Whether {@code node} last said that its build knows no feature levels. */
@@ -89,10 +87,9 @@ public final class MemberLevels {
             && heard
                 .get(node)
                 .reply()
-                .filter(
-                    said ->
-                        said.newest() < FeatureLevel.NEWEST
-                            && said.noted() < FeatureLevel.OLDEST_SERVED)
+                .filter(said ->
+                    said.newest() < FeatureLevel.NEWEST
+                        && said.noted() < FeatureLevel.OLDEST_SERVED)
                 .isPresent();
   }
 
@@ -110,12 +107,11 @@ public final class MemberLevels {
     long seconds =
         map.nodes().stream()
             .filter(NodeRecord::registered)
-            .mapToLong(
-                node ->
-                    reply(node)
-                        .filter(reply -> failure(node).isEmpty() && reply.newest() >= level)
-                        .map(LevelResponse::secondsKnown)
-                        .orElse(0L))
+            .mapToLong(node ->
+                reply(node)
+                    .filter(reply -> failure(node).isEmpty() && reply.newest() >= level)
+                    .map(LevelResponse::secondsKnown)
+                    .orElse(0L))
             .min()
             .orElse(0);
     return Duration.ofSeconds(seconds);
@@ -135,12 +131,11 @@ public final class MemberLevels {
   List<LevelReport.Node> report(ClusterMap map, int level, int present) {
     return map.nodes().stream()
         .filter(NodeRecord::registered)
-        .map(
-            node ->
-                new LevelReport.Node(
-                    node.name(),
-                    reply(node).map(LevelResponse::newest).orElse(0),
-                    present >= level ? Optional.empty() : obstacle(node, level)))
+        .map(node ->
+            new LevelReport.Node(
+                node.name(),
+                reply(node).map(LevelResponse::newest).orElse(0),
+                present >= level ? Optional.empty() : obstacle(node, level)))
         .toList();
   }
 

@@ -168,29 +168,26 @@ public final class ClusterDirectory {
     Index(Optional<ClusterMap> map, int reachedEpoch) {
       this.map = map;
       routing =
-          map.map(
-              known ->
-                  known
-                          .sharding()
-                          .pending()
-                          .filter(split -> split.slotEpoch() <= reachedEpoch)
-                          .isPresent()
-                      ? known.afterSplit(0)
-                      : known);
+          map.map(known ->
+              known
+                      .sharding()
+                      .pending()
+                      .filter(split -> split.slotEpoch() <= reachedEpoch)
+                      .isPresent()
+                  ? known.afterSplit(0)
+                  : known);
       slotEpoch = routing.map(known -> known.sharding().slotEpoch()).orElse(0);
       fenced = routing.filter(known -> known.sharding().ruleChange().isFenced()).isPresent();
       rule = routing.map(ClusterMap::sharding).orElse(Sharding.INITIAL).rule();
       next = routing.map(ClusterMap::sharding).orElse(Sharding.INITIAL).nextRule();
-      routing.ifPresent(
-          known -> {
-            known.nodes().forEach(node -> byName.put(node.name(), node));
-            known.groups().forEach(this::own);
-            known
-                .dataGroups()
-                .forEach(
-                    group ->
-                        slotEpochs.put(group.name(), known.sharding().slotEpochOf(group.name())));
-          });
+      routing.ifPresent(known -> {
+        known.nodes().forEach(node -> byName.put(node.name(), node));
+        known.groups().forEach(this::own);
+        known
+            .dataGroups()
+            .forEach(
+                group -> slotEpochs.put(group.name(), known.sharding().slotEpochOf(group.name())));
+      });
     }
 
     SlotRule next(boolean expected) {

@@ -157,11 +157,10 @@ public final class MetaGroupAccess implements MetaClient {
       commands
           .attempt(cluster, command, Optional.of(key))
           .thenAccept(this::take)
-          .exceptionally(
-              failure -> {
-                result.completeExceptionally(failure);
-                return null;
-              });
+          .exceptionally(failure -> {
+            result.completeExceptionally(failure);
+            return null;
+          });
     }
 
     private void take(ClusterCommandReply reply) {

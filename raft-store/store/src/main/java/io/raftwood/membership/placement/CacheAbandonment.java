@@ -25,10 +25,9 @@ record CacheAbandonment(ClusterMap map, GroupObserver groups, NodeChange.Abandon
         map.cache().groups().stream()
             .filter(group -> group.epoch() >= Math.max(1, request.epoch()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new PlanRefusedException(
-                        "epoch " + request.epoch() + " of the cache has not begun"));
+            .orElseThrow(() ->
+                new PlanRefusedException(
+                    "epoch " + request.epoch() + " of the cache has not begun"));
     if (cache.epoch() > request.epoch()) {
       return Optional.empty();
     }

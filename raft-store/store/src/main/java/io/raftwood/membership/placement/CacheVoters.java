@@ -66,11 +66,10 @@ public final class CacheVoters {
 
   private static List<CacheVoter> seats(ClusterMap map, List<PeerId> peers) {
     return peers.stream()
-        .flatMap(
-            peer ->
-                map.nodes().stream()
-                    .filter(node -> hosts(node, peer))
-                    .map(node -> new CacheVoter(node.name(), peer.index())))
+        .flatMap(peer ->
+            map.nodes().stream()
+                .filter(node -> hosts(node, peer))
+                .map(node -> new CacheVoter(node.name(), peer.index())))
         .toList();
   }
 

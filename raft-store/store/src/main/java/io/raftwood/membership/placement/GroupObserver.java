@@ -49,11 +49,10 @@ public record GroupObserver(ClusterDirectory directory, StatusBoard board, boole
           || map.cache().founders(map.group(group).orElseThrow().voters()).isEmpty();
     }
     return map.group(group)
-            .flatMap(
-                record ->
-                    observe(map, group)
-                        .filter(seen -> seen.isSettledAs(GroupPlacement.wanted(map, record)))
-                        .filter(seen -> !hasOutgoingVoter(map, record, seen)))
+            .flatMap(record ->
+                observe(map, group)
+                    .filter(seen -> seen.isSettledAs(GroupPlacement.wanted(map, record)))
+                    .filter(seen -> !hasOutgoingVoter(map, record, seen)))
             .isPresent()
         && seatsDue(map, group).isEmpty();
   }
@@ -131,10 +130,9 @@ public record GroupObserver(ClusterDirectory directory, StatusBoard board, boole
    */
   public boolean healthy(ClusterMap map, String group) {
     return asWanted(map, group)
-        .filter(
-            seen ->
-                seen.actual().voters().stream()
-                    .allMatch(voter -> seen.caughtUp(voter, 0) && !seen.full().contains(voter)))
+        .filter(seen ->
+            seen.actual().voters().stream()
+                .allMatch(voter -> seen.caughtUp(voter, 0) && !seen.full().contains(voter)))
         .isPresent();
   }
 
@@ -145,10 +143,9 @@ public record GroupObserver(ClusterDirectory directory, StatusBoard board, boole
 
   private Optional<GroupObservation> asWanted(ClusterMap map, String group) {
     return map.group(group)
-        .flatMap(
-            record ->
-                observe(map, group)
-                    .filter(seen -> GroupPlacement.wanted(map, record).sameAs(seen.actual())));
+        .flatMap(record ->
+            observe(map, group)
+                .filter(seen -> GroupPlacement.wanted(map, record).sameAs(seen.actual())));
   }
 
   /** Plans changes of the placement on {@code map}. */

@@ -27,13 +27,12 @@ public interface HostedReplicas {
   /** Proposes {@code command} if this node leads the meta group; the result shows in the map. */
   default void tellMeta(ClusterCommand command) {
     hosted(ClusterMap.META_GROUP)
-        .ifPresent(
-            meta -> {
-              var unused =
-                  meta.group()
-                      .propose(
-                          ClusterMachine.command(command, Optional.empty()),
-                          Deadline.after(Duration.ofSeconds(3)));
-            });
+        .ifPresent(meta -> {
+          var unused =
+              meta.group()
+                  .propose(
+                      ClusterMachine.command(command, Optional.empty()),
+                      Deadline.after(Duration.ofSeconds(3)));
+        });
   }
 }

@@ -54,13 +54,12 @@ public final class LeadershipRequests implements Consumer<String> {
               new MembershipStep.TransferLeadership(first.get()));
       transport
           .call(leader.get().raft(), PeerMessageKind.MEMBERSHIP_STEP, request.encode(), TIMEOUT)
-          .whenComplete(
-              (reply, failure) ->
-                  LOG.info(
-                      "requested a leadership transfer of {} from node '{}': {}",
-                      group.name(),
-                      leader.get().name(),
-                      failure == null ? "answered" : failure.toString()));
+          .whenComplete((reply, failure) ->
+              LOG.info(
+                  "requested a leadership transfer of {} from node '{}': {}",
+                  group.name(),
+                  leader.get().name(),
+                  failure == null ? "answered" : failure.toString()));
     }
   }
 }

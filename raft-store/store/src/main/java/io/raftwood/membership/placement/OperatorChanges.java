@@ -92,15 +92,14 @@ public final class OperatorChanges {
       NodeChange change, boolean force, Deadline deadline) {
     long epoch = directory.epoch();
     return attempt(change, force, deadline, REPETITIONS_MAX)
-        .thenCompose(
-            reply ->
-                reply.verdict() == Verdict.MADE
-                    ? CompletableFuture.completedFuture(reply)
-                    : reconsider(
-                        reply,
-                        epoch,
-                        () -> attempt(change, force, deadline, REPETITIONS_MAX),
-                        deadline));
+        .thenCompose(reply ->
+            reply.verdict() == Verdict.MADE
+                ? CompletableFuture.completedFuture(reply)
+                : reconsider(
+                    reply,
+                    epoch,
+                    () -> attempt(change, force, deadline, REPETITIONS_MAX),
+                    deadline));
   }
 
   /** What {@link #make} would do now; see {@link io.raftwood.admin.ClusterAdmin#plan}. */
@@ -137,11 +136,8 @@ public final class OperatorChanges {
       Deadline deadline) {
     return catchUp
         .apply(deadline)
-        .thenCompose(
-            done ->
-                directory.epoch() > epoch
-                    ? again.get()
-                    : CompletableFuture.completedFuture(refusal));
+        .thenCompose(done ->
+            directory.epoch() > epoch ? again.get() : CompletableFuture.completedFuture(refusal));
   }
 
   private CompletableFuture<NodeChangeResult> attempt(
@@ -162,16 +158,14 @@ public final class OperatorChanges {
     }
     return propose
         .apply(wish.command(), deadline)
-        .thenCompose(
-            result ->
-                result instanceof ClusterResult.Accepted && wish.then().isPresent()
-                    ? propose.apply(wish.then().get(), deadline)
-                    : CompletableFuture.completedFuture(result))
-        .thenCompose(
-            result ->
-                result instanceof ClusterResult.EpochMismatch && repetitions > 0
-                    ? attempt(change, force, deadline, repetitions - 1)
-                    : CompletableFuture.completedFuture(reply(wish, result)));
+        .thenCompose(result ->
+            result instanceof ClusterResult.Accepted && wish.then().isPresent()
+                ? propose.apply(wish.then().get(), deadline)
+                : CompletableFuture.completedFuture(result))
+        .thenCompose(result ->
+            result instanceof ClusterResult.EpochMismatch && repetitions > 0
+                ? attempt(change, force, deadline, repetitions - 1)
+                : CompletableFuture.completedFuture(reply(wish, result)));
   }
 
   private Optional<String> busy(ClusterMap map, Wish wish) {

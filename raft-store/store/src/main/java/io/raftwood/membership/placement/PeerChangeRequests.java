@@ -145,15 +145,13 @@ public final class PeerChangeRequests implements PeerChanges {
       NodeChange change, List<PeerId> before, String group, BooleanSupplier done) {
     return changes
         .make(change, false, Deadline.after(PROPOSAL_TIME))
-        .thenCompose(
-            reply ->
-                reply.verdict() == NodeChangeResult.Verdict.MADE
-                    ? awaited(before, group, done)
-                    : refused(reply.message()))
-        .exceptionally(
-            failure ->
-                new Outcome.InProgress(
-                    group + ": it is not known whether the change is wanted: " + failure));
+        .thenCompose(reply ->
+            reply.verdict() == NodeChangeResult.Verdict.MADE
+                ? awaited(before, group, done)
+                : refused(reply.message()))
+        .exceptionally(failure ->
+            new Outcome.InProgress(
+                group + ": it is not known whether the change is wanted: " + failure));
   }
 
   private CompletableFuture<Outcome> awaited(

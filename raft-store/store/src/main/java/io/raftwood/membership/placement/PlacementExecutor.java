@@ -119,11 +119,10 @@ public final class PlacementExecutor {
   /** No step is taken towards seats that are no longer the right ones. */
   private boolean reseats(ClusterMap map, GroupRecord group) {
     Optional<GroupPreference> due = groups.seatsDue(map, group.name());
-    due.ifPresent(
-        voters -> {
-          LOG.info("placement of {}: its voters are to be {}", group.name(), voters.voters());
-          propose.accept(new PlacementPlan(List.of(), List.of(voters)).command(map.epoch()));
-        });
+    due.ifPresent(voters -> {
+      LOG.info("placement of {}: its voters are to be {}", group.name(), voters.voters());
+      propose.accept(new PlacementPlan(List.of(), List.of(voters)).command(map.epoch()));
+    });
     return due.isPresent();
   }
 
@@ -158,16 +157,15 @@ public final class PlacementExecutor {
     transport
         .call(leader.raft(), PeerMessageKind.MEMBERSHIP_STEP, request.encode(), STEP_TIMEOUT)
         .thenApply(MembershipStepReply::decode)
-        .whenComplete(
-            (reply, failure) -> {
-              inFlight.remove(request.group());
-              if (failure != null) {
-                LOG.info("placement of {}: no response: {}", request.group(), failure.toString());
-              } else if (!reply.done()) {
-                LOG.info("placement of {}: rejected: {}", request.group(), reply.detail());
-              } else if (CacheRoster.names(request.group())) {
-                seats.done(map, request.group(), request.step());
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          inFlight.remove(request.group());
+          if (failure != null) {
+            LOG.info("placement of {}: no response: {}", request.group(), failure.toString());
+          } else if (!reply.done()) {
+            LOG.info("placement of {}: rejected: {}", request.group(), reply.detail());
+          } else if (CacheRoster.names(request.group())) {
+            seats.done(map, request.group(), request.step());
+          }
+        });
   }
 }

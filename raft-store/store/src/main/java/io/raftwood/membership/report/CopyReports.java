@@ -77,11 +77,10 @@ public final class CopyReports implements PeerService {
   public CompletableFuture<Bytes> serve(Optional<String> sender, Bytes request) {
     Report report = REPORT.decode(request);
     return PeerService.refusal(sender, report.node)
-        .orElseGet(
-            () -> {
-              accept(report.node, report.replicas);
-              return CompletableFuture.completedFuture(Bytes.EMPTY);
-            });
+        .orElseGet(() -> {
+          accept(report.node, report.replicas);
+          return CompletableFuture.completedFuture(Bytes.EMPTY);
+        });
   }
 
   /** Replaces what is known of {@code node}. */

@@ -47,13 +47,12 @@ public final class ReportSender {
     Bytes encoded = NodeReportCodec.encode(now);
     others
         .get()
-        .forEach(
-            (name, address) -> {
-              if (outstanding.add(name)) {
-                transport
-                    .call(address, PeerMessageKind.REPORT, encoded, TIMEOUT)
-                    .whenComplete((reply, failure) -> outstanding.remove(name));
-              }
-            });
+        .forEach((name, address) -> {
+          if (outstanding.add(name)) {
+            transport
+                .call(address, PeerMessageKind.REPORT, encoded, TIMEOUT)
+                .whenComplete((reply, failure) -> outstanding.remove(name));
+          }
+        });
   }
 }

@@ -95,11 +95,10 @@ public final class SlowDisks implements PeerService {
     return nodes.values().stream()
         .filter(heard -> isRecent(heard) && heard.report.stalledMillis > 0)
         .map(Heard::report)
-        .map(
-            report ->
-                new Alarm(
-                    "stall:" + report.node,
-                    "its disk has not completed a write for " + report.stalledMillis / 1000 + " s"))
+        .map(report ->
+            new Alarm(
+                "stall:" + report.node,
+                "its disk has not completed a write for " + report.stalledMillis / 1000 + " s"))
         .sorted(Comparator.comparing(Alarm::name))
         .toList();
   }

@@ -95,16 +95,14 @@ public final class StatusBoard {
     List<ReplicaReport> replicas = new ArrayList<>();
     entries.values().stream()
         .sorted(Comparator.comparing(entry -> entry.report().node()))
-        .forEach(
-            entry -> {
-              long ageMillis = Duration.ofNanos(age(entry)).toMillis();
-              for (ReplicaStatus status : entry.report().replicas()) {
-                String node = entry.report().node();
-                replicas.add(
-                    new ReplicaReport(
-                        node, ageMillis, status, copies.progress(node, status.group())));
-              }
-            });
+        .forEach(entry -> {
+          long ageMillis = Duration.ofNanos(age(entry)).toMillis();
+          for (ReplicaStatus status : entry.report().replicas()) {
+            String node = entry.report().node();
+            replicas.add(
+                new ReplicaReport(node, ageMillis, status, copies.progress(node, status.group())));
+          }
+        });
     return List.copyOf(replicas);
   }
 
@@ -112,12 +110,11 @@ public final class StatusBoard {
   public List<NodeHealth> vitals() {
     return entries.values().stream()
         .sorted(Comparator.comparing(entry -> entry.report().node()))
-        .map(
-            entry ->
-                new NodeHealth(
-                    entry.report().node(),
-                    Duration.ofNanos(age(entry)).toMillis(),
-                    entry.report().figures()))
+        .map(entry ->
+            new NodeHealth(
+                entry.report().node(),
+                Duration.ofNanos(age(entry)).toMillis(),
+                entry.report().figures()))
         .toList();
   }
 

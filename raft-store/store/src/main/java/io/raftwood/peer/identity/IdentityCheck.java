@@ -47,12 +47,11 @@ public final class IdentityCheck {
   /** The header of a request to the node at {@code to}. */
   public Bytes header(NodeAddress to) {
     return local
-        .map(
-            self ->
-                new IdentityHeader(
-                    to.equals(address) ? process : self.clusterId().orElse(""),
-                    self.name(),
-                    self.nodeAt(to).orElse("")))
+        .map(self ->
+            new IdentityHeader(
+                to.equals(address) ? process : self.clusterId().orElse(""),
+                self.name(),
+                self.nodeAt(to).orElse("")))
         .map(IdentityHeader.LAYOUT::encode)
         .orElse(Bytes.EMPTY);
   }

@@ -30,14 +30,13 @@ final class HandshakeConnect extends ChannelOutboundHandlerAdapter {
     InetSocketAddress to = (InetSocketAddress) remote;
     greeting.dial(new NodeAddress(to.getHostString(), to.getPort()), promise);
     ChannelPromise reached = context.newPromise();
-    reached.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            greeting.begin(context, GREETING_SECONDS);
-          } else {
-            promise.tryFailure(done.cause());
-          }
-        });
+    reached.addListener(done -> {
+      if (done.isSuccess()) {
+        greeting.begin(context, GREETING_SECONDS);
+      } else {
+        promise.tryFailure(done.cause());
+      }
+    });
     context.connect(remote, local, reached);
   }
 }

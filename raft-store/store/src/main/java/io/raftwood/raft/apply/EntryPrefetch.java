@@ -52,11 +52,10 @@ record EntryPrefetch(MachineTable machines, List<Command> commands) implements P
             .map(Transaction.Condition::query)
             .map(query -> ofQuery(query.family(), query.payload())),
         Stream.concat(transaction.then().stream(), transaction.otherwise().stream())
-            .map(
-                step ->
-                    step.writes()
-                        ? ofCommand(step.family(), step.payload())
-                        : ofQuery(step.family(), step.payload())));
+            .map(step ->
+                step.writes()
+                    ? ofCommand(step.family(), step.payload())
+                    : ofQuery(step.family(), step.payload())));
   }
 
   private Prefetch ofQuery(int family, Bytes payload) {

@@ -106,15 +106,14 @@ final class IdempotencyTable {
   /** The result for a duplicate of the writer's latest command, or of an earlier one. */
   Optional<Bytes> findRetried(StorageBatch batch, RetryKey key, long clockMillis) {
     return find(batch, WRITERS, key.writer(), clockMillis)
-        .flatMap(
-            row -> {
-              ByteReader reader = new ByteReader(row);
-              long latest = reader.u64();
-              if (key.sequence() > latest) {
-                return Optional.empty();
-              }
-              return Optional.of(key.sequence() == latest ? reader.rest() : Committed.FORGOTTEN);
-            });
+        .flatMap(row -> {
+          ByteReader reader = new ByteReader(row);
+          long latest = reader.u64();
+          if (key.sequence() > latest) {
+            return Optional.empty();
+          }
+          return Optional.of(key.sequence() == latest ? reader.rest() : Committed.FORGOTTEN);
+        });
   }
 
   /** Remembers a result in place of the writer's previous one. */

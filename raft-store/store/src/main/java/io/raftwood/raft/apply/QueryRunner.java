@@ -110,9 +110,8 @@ public final class QueryRunner {
     Machine machine =
         machines
             .find(query.family())
-            .orElseThrow(
-                () ->
-                    new MalformedBytesException("query family " + query.family() + " is unknown"));
+            .orElseThrow(() ->
+                new MalformedBytesException("query family " + query.family() + " is unknown"));
     return machine.query(context, query.payload());
   }
 

@@ -397,11 +397,10 @@ public final class ReplicaState implements AutoCloseable {
         meter.release();
       }
       AppliedEntry result =
-          meter.run(
-              () -> {
-                MemoryMeter.use(ENTRY_COPIES * MemoryMeter.footprint(length));
-                return applier.apply(batch, index, term, entry.get());
-              });
+          meter.run(() -> {
+            MemoryMeter.use(ENTRY_COPIES * MemoryMeter.footprint(length));
+            return applier.apply(batch, index, term, entry.get());
+          });
       if (result.barrier().isPresent()) {
         commit();
         hashes.take(result.barrier().getAsLong(), tablet.snapshot());

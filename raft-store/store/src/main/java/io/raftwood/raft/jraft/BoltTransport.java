@@ -101,12 +101,11 @@ public final class BoltTransport implements PeerTransport {
     }
     try {
       // Calls queued behind a failed dial must not dial again and delay the others.
-      dialer.execute(
-          () -> {
-            if (!failsAlready(call) && call.connect()) {
-              call.send();
-            }
-          });
+      dialer.execute(() -> {
+        if (!failsAlready(call) && call.connect()) {
+          call.send();
+        }
+      });
     } catch (RejectedExecutionException e) {
       call.reply.completeExceptionally(
           new PeerException("too many requests are waiting for a connection", false));

@@ -95,13 +95,12 @@ final class FollowerAppends {
       int large = bytes > IncomingEntries.FREE_BYTES ? 1 : 0;
       largeInFlight.addAndGet(large);
       inFlight.incrementAndGet();
-      whenOver.set(
-          () -> {
-            largeInFlight.addAndGet(-large);
-            inFlight.decrementAndGet();
-            limits.sent(bytes);
-            over.run();
-          });
+      whenOver.set(() -> {
+        largeInFlight.addAndGet(-large);
+        inFlight.decrementAndGet();
+        limits.sent(bytes);
+        over.run();
+      });
       try {
         link.send(request, this, extraMillis);
       } catch (InterruptedException e) {

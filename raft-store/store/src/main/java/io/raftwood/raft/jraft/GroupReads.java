@@ -141,14 +141,13 @@ final class GroupReads {
 
   /** See {@link ChangeSource#queryMoment}. */
   CompletableFuture<ChangeSource.Moment> moment(Query query) {
-    return queries.unmetered(
-        () -> {
-          try {
-            return state.queryMoment(query);
-          } catch (TabletClosedException e) {
-            throw new GroupUnavailableException(spec.group() + ": stopped");
-          }
-        });
+    return queries.unmetered(() -> {
+      try {
+        return state.queryMoment(query);
+      } catch (TabletClosedException e) {
+        throw new GroupUnavailableException(spec.group() + ": stopped");
+      }
+    });
   }
 
   /** Completes once a read index that is asked for now is applied here. */
@@ -163,13 +162,12 @@ final class GroupReads {
   private CompletableFuture<QueryResult> current(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     return reply(query, consistency, time, deadline, executor)
-        .thenCompose(
-            first ->
-                first.consistency() == consistency
-                    ? CompletableFuture.completedFuture(first)
-                    : time.advance(deadline)
-                        .thenComposeAsync(
-                            moved -> local(query, consistency, deadline, executor), executor));
+        .thenCompose(first ->
+            first.consistency() == consistency
+                ? CompletableFuture.completedFuture(first)
+                : time.advance(deadline)
+                    .thenComposeAsync(
+                        moved -> local(query, consistency, deadline, executor), executor));
   }
 
   /**

@@ -103,13 +103,12 @@ final class Housekeepers {
       if (command.isPresent()) {
         proposing.add(keeper);
         log.propose(keeper, command.get())
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure == null && done.result().equals(Committed.UNDONE)) {
-                    undoneNanos.put(keeper, nanos.getAsLong());
-                  }
-                  proposing.remove(keeper);
-                });
+            .whenComplete((done, failure) -> {
+              if (failure == null && done.result().equals(Committed.UNDONE)) {
+                undoneNanos.put(keeper, nanos.getAsLong());
+              }
+              proposing.remove(keeper);
+            });
       }
     }
   }

@@ -270,11 +270,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       // A follower may merely lag behind the entry that has raised its group.
       return reads
           .readIndex(deadline)
-          .thenCompose(
-              applied ->
-                  LevelFloor.isReached(level())
-                      ? query(query, consistency, deadline, executor)
-                      : LevelFloor.refusal(group()));
+          .thenCompose(applied ->
+              LevelFloor.isReached(level())
+                  ? query(query, consistency, deadline, executor)
+                  : LevelFloor.refusal(group()));
     }
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
       return reads.local(query, consistency, deadline, executor);

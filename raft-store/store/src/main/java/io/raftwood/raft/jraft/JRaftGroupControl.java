@@ -325,14 +325,13 @@ final class JRaftGroupControl implements GroupControl {
   private CompletableFuture<Void> run(Consumer<Closure> operation) {
     CompletableFuture<Void> result = new CompletableFuture<>();
     try {
-      operation.accept(
-          status -> {
-            if (status.isOk()) {
-              result.complete(null);
-            } else {
-              result.completeExceptionally(failure(status));
-            }
-          });
+      operation.accept(status -> {
+        if (status.isOk()) {
+          result.complete(null);
+        } else {
+          result.completeExceptionally(failure(status));
+        }
+      });
     } catch (RuntimeException e) {
       result.completeExceptionally(
           new GroupUnavailableException(spec.group() + ": " + e.getMessage()));

@@ -118,12 +118,11 @@ final class JRaftNodeHandle {
     ReplicaDirectory directory = spec.directory();
     Optional<ReplicaHistory> opened =
         ReplicaHistory.open(directory.history(), directory.keepsHistory(), spec.clusterId(), state);
-    opened.ifPresent(
-        history -> {
-          files.reportTo(history);
-          factory.onLogCreated(history::attach);
-          contained.onSuspect(history::endBefore);
-        });
+    opened.ifPresent(history -> {
+      files.reportTo(history);
+      factory.onLogCreated(history::attach);
+      contained.onSuspect(history::endBefore);
+    });
     return opened;
   }
 

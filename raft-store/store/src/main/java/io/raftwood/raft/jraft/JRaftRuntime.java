@@ -104,11 +104,9 @@ public final class JRaftRuntime implements AutoCloseable {
   private BoltRpcServer newServer(NodeAddress at) {
     com.alipay.remoting.rpc.RpcServer bolt =
         new com.alipay.remoting.rpc.RpcServer(at.host(), at.port(), true);
-    tls.ifPresent(
-        known ->
-            bolt.option(
-                BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER,
-                new FrontHandlers(known::accepting)));
+    tls.ifPresent(known ->
+        bolt.option(
+            BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new FrontHandlers(known::accepting)));
     bolt.registerUserProcessor(new PeerProcessor(services, transport.identities()));
     bolt.addConnectionEventProcessor(ConnectionEventType.CONNECT, this::connected);
     BoltRpcServer raft = new BoltRpcServer(bolt);

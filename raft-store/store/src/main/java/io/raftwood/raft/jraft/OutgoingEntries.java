@@ -70,14 +70,13 @@ final class OutgoingEntries {
       return;
     }
     waiting.incrementAndGet();
-    thread.execute(
-        () -> {
-          try {
-            send.run();
-          } finally {
-            waiting.decrementAndGet();
-          }
-        });
+    thread.execute(() -> {
+      try {
+        send.run();
+      } finally {
+        waiting.decrementAndGet();
+      }
+    });
   }
 
   /** Only the last entry of a message can be a placeholder. */

@@ -60,20 +60,18 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
             unsent,
             IdentityCheck.tag(request.kind()),
             request.takeContent())
-        .thenAccept(
-            response -> {
-              int bytes = response.failed() ? 0 : response.content().length;
-              try {
-                reply.sendResponse(response);
-              } finally {
-                watch(channel, unsent, bytes);
-              }
-            })
-        .exceptionally(
-            failure -> {
-              // sendResponse failed: the connection is gone, so the peer waits no longer.
-              return null;
-            });
+        .thenAccept(response -> {
+          int bytes = response.failed() ? 0 : response.content().length;
+          try {
+            reply.sendResponse(response);
+          } finally {
+            watch(channel, unsent, bytes);
+          }
+        })
+        .exceptionally(failure -> {
+          // sendResponse failed: the connection is gone, so the peer waits no longer.
+          return null;
+        });
   }
 
   private static LargeResponseBudget unsent(Channel channel) {

@@ -46,11 +46,10 @@ public final class PeerServices {
     } catch (RuntimeException e) {
       reply = CompletableFuture.failedFuture(e);
     }
-    return reply.handle(
-        (bytes, failure) ->
-            failure == null
-                ? new PeerFrame.Response(PeerFrame.Status.DONE, bytes.unsafeArray())
-                : failed(describe(failure)));
+    return reply.handle((bytes, failure) ->
+        failure == null
+            ? new PeerFrame.Response(PeerFrame.Status.DONE, bytes.unsafeArray())
+            : failed(describe(failure)));
   }
 
   private static PeerFrame.Response failed(String why) {

@@ -42,12 +42,11 @@ record QueryMemory(WorkingMemory memory) {
   <T> CompletableFuture<T> run(
       Supplier<CompletableFuture<T>> query, Deadline deadline, Executor executor) {
     return tryRun(query)
-        .orElseGet(
-            () ->
-                runLater(
-                    query,
-                    Deadline.after(Duration.ofMillis(deadline.remainingMillis() / 2)),
-                    executor));
+        .orElseGet(() ->
+            runLater(
+                query,
+                Deadline.after(Duration.ofMillis(deadline.remainingMillis() / 2)),
+                executor));
   }
 
   private <T> CompletableFuture<T> runWithin(
@@ -67,20 +66,17 @@ record QueryMemory(WorkingMemory memory) {
         grant
             .growToSlot()
             .orTimeout(patience.remainingMillis(), TimeUnit.MILLISECONDS)
-            .exceptionally(
-                late -> {
-                  grant.release();
-                  throw overloaded();
-                })
-            .thenCompose(
-                granted ->
-                    begun.completeAsync(taskWith(grant, query, patience, executor), executor))
-            .whenComplete(
-                (reply, failure) -> {
-                  if (failure != null) {
-                    begun.completeExceptionally(failure);
-                  }
-                });
+            .exceptionally(late -> {
+              grant.release();
+              throw overloaded();
+            })
+            .thenCompose(granted ->
+                begun.completeAsync(taskWith(grant, query, patience, executor), executor))
+            .whenComplete((reply, failure) -> {
+              if (failure != null) {
+                begun.completeExceptionally(failure);
+              }
+            });
     return begun.thenCompose(reply -> reply);
   }
 
@@ -97,12 +93,11 @@ record QueryMemory(WorkingMemory memory) {
     var unused =
         inTime
             .completeOnTimeout(false, HANDOVER_MILLIS, TimeUnit.MILLISECONDS)
-            .thenAccept(
-                begun -> {
-                  if (!begun) {
-                    slot.release();
-                  }
-                });
+            .thenAccept(begun -> {
+              if (!begun) {
+                slot.release();
+              }
+            });
     return () -> {
       if (!inTime.complete(true)) {
         return runWithin(query, patience, executor);

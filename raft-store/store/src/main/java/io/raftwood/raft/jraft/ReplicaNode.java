@@ -180,11 +180,10 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   }
 
   private void lookIfFree(Runnable look) {
-    ifFree(
-        () -> {
-          look.run();
-          return true;
-        });
+    ifFree(() -> {
+      look.run();
+      return true;
+    });
   }
 
   /**

@@ -75,11 +75,10 @@ public final class ReplicaSnapshots {
       retention.update(followers(), learners, handle.durableIndex(), diskShort);
     }
     if (log.isCompactionDue() && compacting.compareAndSet(false, true)) {
-      background.execute(
-          () -> {
-            compacting.set(false);
-            log.compact();
-          });
+      background.execute(() -> {
+        compacting.set(false);
+        log.compact();
+      });
     }
     scrub.tick();
     if (tablet.get().awaitsSpace()) {

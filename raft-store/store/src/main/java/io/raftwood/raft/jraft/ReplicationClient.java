@@ -269,23 +269,22 @@ final class ReplicationClient extends BoltRpcClient {
       super.invokeAsync(leader, request, context, callback, timeoutMillis);
       return;
     }
-    connected.whenComplete(
-        (done, failure) -> {
-          Throwable refused = failure;
-          try {
-            if (failure == null) {
-              super.invokeAsync(leader, request, context, callback, timeoutMillis);
-            }
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            refused = e;
-          } catch (RemotingException | RuntimeException e) {
-            refused = e;
-          }
-          if (refused != null) {
-            callback.complete(null, new RemotingException("not connected to " + leader, refused));
-          }
-        });
+    connected.whenComplete((done, failure) -> {
+      Throwable refused = failure;
+      try {
+        if (failure == null) {
+          super.invokeAsync(leader, request, context, callback, timeoutMillis);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        refused = e;
+      } catch (RemotingException | RuntimeException e) {
+        refused = e;
+      }
+      if (refused != null) {
+        callback.complete(null, new RemotingException("not connected to " + leader, refused));
+      }
+    });
   }
 
   private static RemotingException hearsLeader() {

@@ -133,11 +133,10 @@ final class SplitHousekeeping {
     return group
         .freeSpace(Cleanup.NONE)
         .thenCompose(taken -> mark(group, false))
-        .thenRun(
-            () -> {
-              slotsOnDisk = slots;
-              stage = Stage.MARK;
-            });
+        .thenRun(() -> {
+          slotsOnDisk = slots;
+          stage = Stage.MARK;
+        });
   }
 
   /** A failure to set the mark costs only the accuracy of the state after a restart. */

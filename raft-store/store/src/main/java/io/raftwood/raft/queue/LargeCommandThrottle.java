@@ -56,13 +56,12 @@ final class LargeCommandThrottle {
     var unused =
         grant
             .grow(COPIES * bytes)
-            .thenRun(
-                () -> {
-                  unwritten.add(new Unwritten(entry, grant));
-                  propose.run();
-                  awaitsMemory = false;
-                  afterwards.run();
-                });
+            .thenRun(() -> {
+              unwritten.add(new Unwritten(entry, grant));
+              propose.run();
+              awaitsMemory = false;
+              afterwards.run();
+            });
   }
 
   boolean awaitsMemory() {

@@ -35,11 +35,10 @@ public record PurgePacer(ProposalQueue queue, LongSupplier written, BatchDelay.A
       Function<Command, CompletableFuture<Committed>> log,
       ToIntFunction<Committed> purged) {
     return log.apply(command)
-        .thenCompose(
-            first ->
-                purged.applyAsInt(first) > 0
-                    ? new Backlog(command, log, purged).drain()
-                    : CompletableFuture.completedFuture(first));
+        .thenCompose(first ->
+            purged.applyAsInt(first) > 0
+                ? new Backlog(command, log, purged).drain()
+                : CompletableFuture.completedFuture(first));
   }
 
   /** Its steps follow each other, on the apply thread and the alarm's. */
@@ -75,11 +74,10 @@ public record PurgePacer(ProposalQueue queue, LongSupplier written, BatchDelay.A
           CompletableFuture.completedFuture(purge)
               .thenCompose(log)
               .thenAccept(done -> applied(done, System.nanoTime() - began))
-              .exceptionally(
-                  failure -> {
-                    end.completeExceptionally(failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                end.completeExceptionally(failure);
+                return null;
+              });
     }
 
     private void applied(Committed done, long tookNanos) {

@@ -119,17 +119,16 @@ public final class TimeKeeper {
     compare(now)
         .thenCompose(
             found -> now.settled.isDone() ? commit(found.whileLeading()) : start(now, found))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                now.settled.complete(null);
-              } else if (first && now == leadership && now.patience.passed()) {
-                now.patience = Deadline.after(PERIOD.multipliedBy(10));
-                LOG.warn("{}: requests wait for the time: {}", group, failure.getMessage());
-              }
-              now.next = Deadline.after(PERIOD);
-              now.busy.set(false);
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            now.settled.complete(null);
+          } else if (first && now == leadership && now.patience.passed()) {
+            now.patience = Deadline.after(PERIOD.multipliedBy(10));
+            LOG.warn("{}: requests wait for the time: {}", group, failure.getMessage());
+          }
+          now.next = Deadline.after(PERIOD);
+          now.busy.set(false);
+        });
   }
 
   /** Asks the voters. Fails with {@link GroupUnavailableException}, also if this is no leader. */
@@ -145,13 +144,11 @@ public final class TimeKeeper {
    */
   public CompletableFuture<Lag> stepOverLag() {
     return compareSettled()
-        .thenCompose(
-            found -> {
-              LOG.warn(
-                  "{}: time steps {} ms forward, as requested by an operator", group, found.lag());
-              return commit(Optional.of(found.stepTo(found.clock() + found.lag())))
-                  .thenApply(done -> new Lag(found.clock(), found.lag(), found.lead()));
-            });
+        .thenCompose(found -> {
+          LOG.warn("{}: time steps {} ms forward, as requested by an operator", group, found.lag());
+          return commit(Optional.of(found.stepTo(found.clock() + found.lag())))
+              .thenApply(done -> new Lag(found.clock(), found.lag(), found.lead()));
+        });
   }
 
   private boolean keepsTime() {
@@ -168,14 +165,13 @@ public final class TimeKeeper {
   private CompletableFuture<TimeComparison> compare(Leadership asking) {
     return walls
         .read()
-        .thenApply(
-            wall -> {
-              if (asking != leadership) {
-                throw new GroupUnavailableException(group + ": the leader has changed");
-              }
-              return new TimeComparison(
-                  state.applied().clockMillis(), clock.stamp(), state.read(TimeRow::read), wall);
-            });
+        .thenApply(wall -> {
+          if (asking != leadership) {
+            throw new GroupUnavailableException(group + ": the leader has changed");
+          }
+          return new TimeComparison(
+              state.applied().clockMillis(), clock.stamp(), state.read(TimeRow::read), wall);
+        });
   }
 
   /**

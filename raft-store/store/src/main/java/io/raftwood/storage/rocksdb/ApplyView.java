@@ -193,15 +193,14 @@ final class ApplyView implements StorageView {
     if (unused.isEmpty()) {
       return;
     }
-    batch.forEach(
-        (key, value) -> {
-          if (unused.contains(key) && windowWith(key) == null) {
-            KeySections.object(key)
-                .map(KeyRange::prefix)
-                .filter(unused::encloses)
-                .ifPresent(rows -> keep(rows.from(), new Window(rows)));
-          }
-        });
+    batch.forEach((key, value) -> {
+      if (unused.contains(key) && windowWith(key) == null) {
+        KeySections.object(key)
+            .map(KeyRange::prefix)
+            .filter(unused::encloses)
+            .ifPresent(rows -> keep(rows.from(), new Window(rows)));
+      }
+    });
   }
 
   private void change(Bytes key, Optional<Bytes> value) {

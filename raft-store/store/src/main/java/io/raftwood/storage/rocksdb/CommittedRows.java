@@ -156,10 +156,8 @@ final class CommittedRows {
   /** Exact: else the rows of the largest entry would be copied once more when they are encoded. */
   private static long encodedLength(ChangedRows changes) {
     LongAdder bytes = new LongAdder();
-    changes.forEach(
-        (key, value) ->
-            bytes.add(
-                1L + ByteWriter.sizedLength(key) + value.map(ByteWriter::sizedLength).orElse(0)));
+    changes.forEach((key, value) ->
+        bytes.add(1L + ByteWriter.sizedLength(key) + value.map(ByteWriter::sizedLength).orElse(0)));
     for (KeyRange range : changes.deletedRanges()) {
       bytes.add(
           1L
@@ -282,15 +280,14 @@ final class CommittedRows {
         return Optional.empty();
       }
       return UnwrittenStart.read(range, backward, least, leaving, unwritten)
-          .map(
-              start ->
-                  shared
-                      .ranges()
-                      .open(
-                          shared.ranges().scan(owner, writes, start.covered(), backward),
-                          least,
-                          start.rows(),
-                          () -> stored.apply(start.covered())));
+          .map(start ->
+              shared
+                  .ranges()
+                  .open(
+                      shared.ranges().scan(owner, writes, start.covered(), backward),
+                      least,
+                      start.rows(),
+                      () -> stored.apply(start.covered())));
     } finally {
       commits.unlockRead(reading);
     }
@@ -308,11 +305,10 @@ final class CommittedRows {
       // Iterators seek past the covered rows of older files, but step over those of the memtable.
       flushOwed = true;
     }
-    changes.forEach(
-        (key, value) -> {
-          cache.changed(owner, key, value);
-          shared.ranges().written(key);
-        });
+    changes.forEach((key, value) -> {
+      cache.changed(owner, key, value);
+      shared.ranges().written(key);
+    });
     if (flushOwed) {
       flushOwed = !startFlush();
     } else if (shared.memtablesOverspent()) {
@@ -335,17 +331,16 @@ final class CommittedRows {
     for (KeyRange range : changes.deletedRanges()) {
       batch.u8(RANGE_DELETION).sized(range.from()).sized(range.to().orElseThrow());
     }
-    changes.forEach(
-        (key, value) -> {
-          batch.u8(value.isPresent() ? PUT : DELETION).sized(key);
-          if (value.isPresent()) {
-            batch.sized(value.get());
-            gaps.putting(key);
-            garbage.putting(key, value.get());
-          } else {
-            garbage.deleting(key);
-          }
-        });
+    changes.forEach((key, value) -> {
+      batch.u8(value.isPresent() ? PUT : DELETION).sized(key);
+      if (value.isPresent()) {
+        batch.sized(value.get());
+        gaps.putting(key);
+        garbage.putting(key, value.get());
+      } else {
+        garbage.deleting(key);
+      }
+    });
     return batch.toBytes();
   }
 

@@ -122,10 +122,9 @@ final class RangeCache {
     Optional<StorageCursor> kept =
         inRow
             .flatMap(rows -> replay(rows.unsafeArray(), walk, least, unwritten))
-            .or(
-                () ->
-                    Optional.ofNullable(ranges.get(walk))
-                        .flatMap(rows -> replay(rows, walk, least, unwritten)));
+            .or(() ->
+                Optional.ofNullable(ranges.get(walk))
+                    .flatMap(rows -> replay(rows, walk, least, unwritten)));
     CacheCounter.RANGE.count(kept.isPresent());
     if (kept.isPresent()) {
       return kept.get();

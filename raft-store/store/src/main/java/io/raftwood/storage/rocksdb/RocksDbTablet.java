@@ -102,11 +102,10 @@ final class RocksDbTablet implements Tablet {
   }
 
   private StorageCursor cursor(KeyRange range, boolean backward) {
-    return open(
-        () -> {
-          rows.write(range);
-          return scans.ofPresent(range, backward);
-        });
+    return open(() -> {
+      rows.write(range);
+      return scans.ofPresent(range, backward);
+    });
   }
 
   @Override
@@ -129,12 +128,11 @@ final class RocksDbTablet implements Tablet {
 
   @Override
   public StorageSnapshot snapshot() {
-    return open(
-        () -> {
-          rows.write();
-          Gaps.Stamp stamp = scans.gaps().stamp();
-          return new RocksDbSnapshot(scans, new Moment(db, shared.reading()), stamp);
-        });
+    return open(() -> {
+      rows.write();
+      Gaps.Stamp stamp = scans.gaps().stamp();
+      return new RocksDbSnapshot(scans, new Moment(db, shared.reading()), stamp);
+    });
   }
 
   /** The object that {@code maker} creates holds one use of the gate until it is closed. */

@@ -118,11 +118,10 @@ class GrowthTest {
     int[] borders = {0, 128, 256, 384, 512, 768, 1024};
     List<Target> table =
         IntStream.range(0, 6)
-            .mapToObj(
-                at ->
-                    new Target(
-                        new SlotRange(borders[at], borders[at + 1]),
-                        List.of("n" + (at + 1), "n" + ((at + 1) % 6 + 1))))
+            .mapToObj(at ->
+                new Target(
+                    new SlotRange(borders[at], borders[at + 1]),
+                    List.of("n" + (at + 1), "n" + ((at + 1) % 6 + 1))))
             .toList();
     run(new GrowthPlanner(survey()).table(table));
 
@@ -398,9 +397,8 @@ class GrowthTest {
   private Survey survey() {
     ClusterMap map = map();
     Map<String, NodeUsage> nodes = new HashMap<>();
-    free.forEach(
-        (node, bytes) ->
-            nodes.put(node, new NodeUsage(bytes, DiskSpace.AMPLE, replicas(map, node))));
+    free.forEach((node, bytes) ->
+        nodes.put(node, new NodeUsage(bytes, DiskSpace.AMPLE, replicas(map, node))));
     Map<String, String> leaders = new HashMap<>();
     map.dataGroups().forEach(group -> leaders.put(group.name(), group.voters().get(0)));
     Set<String> placed = new HashSet<>(leaders.keySet());
@@ -417,14 +415,13 @@ class GrowthTest {
   private List<NodeUsage.Replica> replicas(ClusterMap map, String node) {
     return map.dataGroups().stream()
         .filter(group -> group.hostedBy(node))
-        .map(
-            group ->
-                new NodeUsage.Replica(
-                    group.name(),
-                    bytes(group),
-                    map.sharding().slotEpochOf(group.name()),
-                    states.getOrDefault(group.name(), NodeUsage.State.SETTLED),
-                    0))
+        .map(group ->
+            new NodeUsage.Replica(
+                group.name(),
+                bytes(group),
+                map.sharding().slotEpochOf(group.name()),
+                states.getOrDefault(group.name(), NodeUsage.State.SETTLED),
+                0))
         .toList();
   }
 

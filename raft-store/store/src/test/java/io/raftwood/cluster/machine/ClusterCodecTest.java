@@ -92,13 +92,12 @@ class ClusterCodecTest {
 
   @Test
   void commandsComeBackAsTheyWere() {
-    COMMANDS.forEach(
-        command ->
-            check(
-                ClusterCommandCodec.encode(command),
-                command,
-                ClusterCommandCodec::decode,
-                ClusterCommandCodec::encode));
+    COMMANDS.forEach(command ->
+        check(
+            ClusterCommandCodec.encode(command),
+            command,
+            ClusterCommandCodec::decode,
+            ClusterCommandCodec::encode));
   }
 
   @Test
@@ -106,13 +105,12 @@ class ClusterCodecTest {
     assertThat(RESULTS.stream().map(Object::getClass))
         .as("one of each kind")
         .containsExactlyInAnyOrder(ClusterResult.class.getPermittedSubclasses());
-    RESULTS.forEach(
-        result ->
-            check(
-                ClusterResultCodec.encode(result),
-                result,
-                ClusterResultCodec::decode,
-                ClusterResultCodec::encode));
+    RESULTS.forEach(result ->
+        check(
+            ClusterResultCodec.encode(result),
+            result,
+            ClusterResultCodec::decode,
+            ClusterResultCodec::encode));
   }
 
   @Test
@@ -191,15 +189,14 @@ class ClusterCodecTest {
                 Optional.empty()),
             "011e02616c8002",
             new UsersCommand.ChangeUser("al", UserChange.of(databases)))
-        .forEach(
-            (hex, command) -> {
-              check(
-                  Bytes.fromHex(hex),
-                  command,
-                  ClusterCommandCodec::decode,
-                  ClusterCommandCodec::encode);
-              assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
-            });
+        .forEach((hex, command) -> {
+          check(
+              Bytes.fromHex(hex),
+              command,
+              ClusterCommandCodec::decode,
+              ClusterCommandCodec::encode);
+          assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
+        });
   }
 
   @Test
@@ -232,11 +229,10 @@ class ClusterCodecTest {
                 new UserChange(Optional.of(roles), Optional.empty(), Optional.of(channels), false)),
             "017802616c" + "00000001",
             new UsersCommand.ChangeUser("al", UserChange.DROP_OLD_PASSWORD))
-        .forEach(
-            (hex, command) -> {
-              assertThat(ClusterCommandCodec.decode(Bytes.fromHex(hex))).isEqualTo(command);
-              assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
-            });
+        .forEach((hex, command) -> {
+          assertThat(ClusterCommandCodec.decode(Bytes.fromHex(hex))).isEqualTo(command);
+          assertThat(ClusterCommandCodec.encode(command).toHex()).isEqualTo(hex);
+        });
   }
 
   @Test

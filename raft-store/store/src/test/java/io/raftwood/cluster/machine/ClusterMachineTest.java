@@ -144,9 +144,8 @@ class ClusterMachineTest {
                 place(0, "meta", "n1", "n2"),
                 new ChangePlacement(
                     List.of(), List.of(wish("data-0", "n1"), wish("data-0", "n1")), 0)))
-        .allSatisfy(
-            command ->
-                assertThat(apply(command)).isInstanceOf(ClusterResult.InvalidPlacement.class));
+        .allSatisfy(command ->
+            assertThat(apply(command)).isInstanceOf(ClusterResult.InvalidPlacement.class));
     assertThat(map()).contains(InitialPlacement.of(formation()));
   }
 

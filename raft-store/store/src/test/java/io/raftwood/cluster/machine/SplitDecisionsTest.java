@@ -54,13 +54,12 @@ class SplitDecisionsTest {
 
     assertThat(map()).isEqualTo(done);
     assertThat(done.dataGroups())
-        .extracting(
-            group ->
-                group.name()
-                    + " "
-                    + group.firstSlot()
-                    + " "
-                    + done.sharding().slotEpochOf(group.name()))
+        .extracting(group ->
+            group.name()
+                + " "
+                + group.firstSlot()
+                + " "
+                + done.sharding().slotEpochOf(group.name()))
         .containsExactly("data-0 0 1", "data-2 100 1", "data-1 512 0");
     assertThat(done.sharding().originOf("data-2").orElseThrow().revision()).isEqualTo(77);
   }

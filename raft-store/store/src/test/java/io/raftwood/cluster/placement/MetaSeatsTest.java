@@ -36,10 +36,8 @@ class MetaSeatsTest {
     ClusterMap formed = InitialPlacement.of(Formations.of(3, 1));
     List<NodeRecord> nodes =
         IntStream.rangeClosed(1, 6)
-            .mapToObj(
-                n ->
-                    Formations.node(n)
-                        .with(n == draining ? MemberState.DRAINING : MemberState.ACTIVE))
+            .mapToObj(n ->
+                Formations.node(n).with(n == draining ? MemberState.DRAINING : MemberState.ACTIVE))
             .toList();
     ClusterMap map = new ClusterMap(formed.clusterId(), 1, nodes, formed.groups());
 

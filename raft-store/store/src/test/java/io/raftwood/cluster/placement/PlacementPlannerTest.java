@@ -218,13 +218,12 @@ class PlacementPlannerTest {
       ClusterMap map, Set<String> live, PlacementPlan plan, int way, long seed) {
     List<NodeRecord> nodes =
         map.nodes().stream()
-            .map(
-                node ->
-                    plan.marks().stream()
-                        .filter(mark -> mark.node().equals(node.name()))
-                        .findFirst()
-                        .map(mark -> node.with(mark.standing()))
-                        .orElse(node))
+            .map(node ->
+                plan.marks().stream()
+                    .filter(mark -> mark.node().equals(node.name()))
+                    .findFirst()
+                    .map(mark -> node.with(mark.standing()))
+                    .orElse(node))
             .toList();
     ClusterMap marked =
         new ClusterMap(map.clusterId(), map.epoch(), nodes, map.groups(), map.cache());

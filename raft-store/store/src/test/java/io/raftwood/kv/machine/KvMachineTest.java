@@ -175,13 +175,12 @@ class KvMachineTest {
       put(A, 10, 0);
       assertThat(purger.next(tablet, clock + 9_999)).isEmpty();
       assertThat(purger.next(tablet, clock + 10_000))
-          .hasValueSatisfying(
-              command -> {
-                assertThat(command.family()).isEqualTo(Family.KV.id());
-                assertThat(command.idempotencyKey()).isEmpty();
-                assertThat(KvCommandCodec.decode(command.payload()))
-                    .isEqualTo(new KvCommand.PurgeExpired(1000));
-              });
+          .hasValueSatisfying(command -> {
+            assertThat(command.family()).isEqualTo(Family.KV.id());
+            assertThat(command.idempotencyKey()).isEmpty();
+            assertThat(KvCommandCodec.decode(command.payload()))
+                .isEqualTo(new KvCommand.PurgeExpired(1000));
+          });
       clock += 10_000;
       purge(1000);
       assertThat(purger.next(tablet, clock)).isEmpty();

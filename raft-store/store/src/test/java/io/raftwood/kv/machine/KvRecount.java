@@ -52,12 +52,11 @@ record KvRecount(StorageView view, KvModel model, int level) {
       rows.putAll(rows(space.range()));
     }
     rows(Keyspace.SORTED_SET.range())
-        .forEach(
-            (key, row) -> {
-              if (key.at(ORDER_AT) == RowKeys.BY_MEMBER) {
-                rows.put(key, row);
-              }
-            });
+        .forEach((key, row) -> {
+          if (key.at(ORDER_AT) == RowKeys.BY_MEMBER) {
+            rows.put(key, row);
+          }
+        });
     return rows;
   }
 

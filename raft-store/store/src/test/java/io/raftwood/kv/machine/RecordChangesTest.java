@@ -98,15 +98,14 @@ class RecordChangesTest {
   private List<Change> expected(Map<RecordId, Held> before) {
     List<Change> expected = new ArrayList<>();
     Map<RecordId, Held> after = held();
-    before.forEach(
-        (id, old) -> {
-          boolean written = after.containsKey(id) && after.get(id).modRevision() == revision;
-          boolean expired = old.expiryMillis() != 0 && old.expiryMillis() <= clock;
-          if (written && expired || !after.containsKey(id)) {
-            ChangeType type = expired ? ChangeType.EXPIRED : ChangeType.DELETED;
-            expected.add(change(type, old, Optional.empty()));
-          }
-        });
+    before.forEach((id, old) -> {
+      boolean written = after.containsKey(id) && after.get(id).modRevision() == revision;
+      boolean expired = old.expiryMillis() != 0 && old.expiryMillis() <= clock;
+      if (written && expired || !after.containsKey(id)) {
+        ChangeType type = expired ? ChangeType.EXPIRED : ChangeType.DELETED;
+        expected.add(change(type, old, Optional.empty()));
+      }
+    });
     after.values().stream()
         .filter(record -> record.modRevision() == revision)
         .forEach(record -> expected.add(change(ChangeType.PUT, record, value(record))));

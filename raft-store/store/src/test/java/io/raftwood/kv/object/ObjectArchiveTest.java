@@ -31,17 +31,16 @@ class ObjectArchiveTest {
   private final ObjectRun target = new ObjectRun();
 
   private static void add(ObjectRun run, Bytes name, ObjectType type, String element) {
-    run.apply(
-        context -> {
-          StoredObject object = new StoredObject(context, name);
-          if (object.found().isEmpty()) {
-            object.begin(type);
-            object.expireAt(type == ObjectType.SET ? run.clock + 60_000 : 0);
-          }
-          object.put(Bytes.utf8(element), type == ObjectType.HASH ? name : Bytes.EMPTY);
-          object.save();
-          return object;
-        });
+    run.apply(context -> {
+      StoredObject object = new StoredObject(context, name);
+      if (object.found().isEmpty()) {
+        object.begin(type);
+        object.expireAt(type == ObjectType.SET ? run.clock + 60_000 : 0);
+      }
+      object.put(Bytes.utf8(element), type == ObjectType.HASH ? name : Bytes.EMPTY);
+      object.save();
+      return object;
+    });
   }
 
   private void fill() {
@@ -108,11 +107,10 @@ class ObjectArchiveTest {
     Bytes last = first.items().get(first.items().size() - 1);
     assertThat(ElementItem.isOne(last)).isTrue();
     ElementItem gone = ElementItem.decode(last);
-    source.apply(
-        context -> {
-          new StoredObject(context, gone.object()).drop();
-          return context;
-        });
+    source.apply(context -> {
+      new StoredObject(context, gone.object()).drop();
+      return context;
+    });
     List<Bytes> rest = archive.page(source.tablet, first.next().orElseThrow(), 1 << 20).items();
     assertThat(rest)
         .isEqualTo(

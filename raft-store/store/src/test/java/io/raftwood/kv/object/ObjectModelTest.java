@@ -67,11 +67,10 @@ class ObjectModelTest {
   }
 
   private void with(Bytes name, Consumer<StoredObject> change) {
-    run.apply(
-        context -> {
-          change.accept(new StoredObject(context, name));
-          return context;
-        });
+    run.apply(context -> {
+      change.accept(new StoredObject(context, name));
+      return context;
+    });
   }
 
   private boolean isObject(Bytes name) {
@@ -91,10 +90,9 @@ class ObjectModelTest {
           if (object.found().isEmpty()) {
             object.begin(ObjectType.HASH);
           }
-          put.forEach(
-              (element, value) ->
-                  assertThat(object.put(element, value))
-                      .isEqualTo(!old.elements().containsKey(element)));
+          put.forEach((element, value) ->
+              assertThat(object.put(element, value))
+                  .isEqualTo(!old.elements().containsKey(element)));
           object.save();
         });
     Map<Bytes, Bytes> elements = new TreeMap<>(old.elements());
@@ -149,13 +147,12 @@ class ObjectModelTest {
     assertThat(key).as(when).isEqualTo(held.isKey());
     assertThat(run.find(name).isPresent()).as(when).isEqualTo(!held.isKey());
     run.find(name)
-        .ifPresent(
-            object -> {
-              assertThat(elements(object)).as(when).isEqualTo(held.elements());
-              assertThat(object.size()).as(when).isEqualTo(held.elements().size());
-              assertThat(object.expiryMillis()).as(when).isEqualTo(held.expiry());
-              assertThat(object.modRevision()).as(when).isEqualTo(held.revision());
-            });
+        .ifPresent(object -> {
+          assertThat(elements(object)).as(when).isEqualTo(held.elements());
+          assertThat(object.size()).as(when).isEqualTo(held.elements().size());
+          assertThat(object.expiryMillis()).as(when).isEqualTo(held.expiry());
+          assertThat(object.modRevision()).as(when).isEqualTo(held.revision());
+        });
   }
 
   private static Map<Bytes, Bytes> elements(FoundObject object) {

@@ -29,17 +29,16 @@ class ObjectRowsTest {
   private final ObjectRun run = new ObjectRun();
 
   private void write(Bytes name, ObjectType type, String element, long expiryMillis) {
-    run.apply(
-        context -> {
-          StoredObject object = new StoredObject(context, name);
-          if (object.found().isEmpty()) {
-            object.begin(type);
-          }
-          object.expireAt(expiryMillis);
-          object.put(Bytes.utf8(element), Bytes.utf8("v1"));
-          object.save();
-          return object;
-        });
+    run.apply(context -> {
+      StoredObject object = new StoredObject(context, name);
+      if (object.found().isEmpty()) {
+        object.begin(type);
+      }
+      object.expireAt(expiryMillis);
+      object.put(Bytes.utf8(element), Bytes.utf8("v1"));
+      object.save();
+      return object;
+    });
   }
 
   private void writeMany(int elements) {
@@ -89,17 +88,16 @@ class ObjectRowsTest {
   /** There are ten purges a second, and a client may replace a large object as often. */
   @Test
   void ofLargeObjectsAreRemovedAsFastAsTheyCome() {
-    run.apply(
-        context -> {
-          StoredObject object = new StoredObject(context, OBJECT);
-          object.begin(ObjectType.SET);
-          for (int i = 0; i < 5 * MANY; i++) {
-            object.put(Bytes.utf8("m" + i), Bytes.EMPTY);
-          }
-          object.save();
-          object.drop();
-          return object;
-        });
+    run.apply(context -> {
+      StoredObject object = new StoredObject(context, OBJECT);
+      object.begin(ObjectType.SET);
+      for (int i = 0; i < 5 * MANY; i++) {
+        object.put(Bytes.utf8("m" + i), Bytes.EMPTY);
+      }
+      object.save();
+      object.drop();
+      return object;
+    });
     Command purge = new ExpiryPurger().next(run.tablet, run.clock).orElseThrow();
     run.apply(KvCommandCodec.decode(purge.payload()));
     assertThat(run.rows()).as("totals, last number").hasSize(2);
@@ -109,24 +107,22 @@ class ObjectRowsTest {
   void ofManySmallObjectsAreNotAllRemovedAtOnceEither() {
     for (int i = 0; i < 200; i++) {
       Bytes name = Bytes.utf8("o" + i);
-      run.apply(
-          context -> {
-            StoredObject object = new StoredObject(context, name);
-            object.begin(ObjectType.SET);
-            for (int element = 0; element < 60; element++) {
-              object.put(Bytes.utf8("m" + element), Bytes.EMPTY);
-            }
-            object.save();
-            return object;
-          });
+      run.apply(context -> {
+        StoredObject object = new StoredObject(context, name);
+        object.begin(ObjectType.SET);
+        for (int element = 0; element < 60; element++) {
+          object.put(Bytes.utf8("m" + element), Bytes.EMPTY);
+        }
+        object.save();
+        return object;
+      });
     }
-    run.apply(
-        context -> {
-          for (int i = 0; i < 200; i++) {
-            new StoredObject(context, Bytes.utf8("o" + i)).drop();
-          }
-          return context;
-        });
+    run.apply(context -> {
+      for (int i = 0; i < 200; i++) {
+        new StoredObject(context, Bytes.utf8("o" + i)).drop();
+      }
+      return context;
+    });
     assertThat(run.rows()).as("some elements, each object's purge").hasSize(2 + 34 * 60 + 34);
     run.apply(new KvCommand.PurgeExpired(10_000));
     assertThat(run.rows()).as("totals, last number").hasSize(2);
@@ -139,11 +135,10 @@ class ObjectRowsTest {
     for (int i = 0; i < 30; i++) {
       write(SET, ObjectType.SET, start + i, 0);
     }
-    run.apply(
-        context -> {
-          new StoredObject(context, SET).drop();
-          return context;
-        });
+    run.apply(context -> {
+      new StoredObject(context, SET).drop();
+      return context;
+    });
     assertThat(run.rows()).as("members, purge, totals, last number").hasSize(30 - 8 + 3);
     run.apply(new KvCommand.PurgeExpired(1000));
     assertThat(run.rows()).hasSize(30 - 8 - 8 + 3);

@@ -43,26 +43,25 @@ class ScoreOrderTest {
   private final Map<Bytes, Double> model = new HashMap<>();
 
   private void change(int members, int names) {
-    run.apply(
-        context -> {
-          StoredObject set = new StoredObject(context, NAME);
-          if (set.found().isEmpty()) {
-            set.begin(ObjectType.SORTED_SET);
-          }
-          for (int i = 0; i < members; i++) {
-            Bytes member = Bytes.utf8("m" + random.nextInt(names));
-            if (random.nextInt(5) == 0) {
-              set.remove(member);
-              model.remove(member);
-            } else {
-              double score = SCORES[random.nextInt(SCORES.length)];
-              set.put(member, ScoreValue.of(score));
-              model.put(member, score);
-            }
-          }
-          set.save();
-          return set;
-        });
+    run.apply(context -> {
+      StoredObject set = new StoredObject(context, NAME);
+      if (set.found().isEmpty()) {
+        set.begin(ObjectType.SORTED_SET);
+      }
+      for (int i = 0; i < members; i++) {
+        Bytes member = Bytes.utf8("m" + random.nextInt(names));
+        if (random.nextInt(5) == 0) {
+          set.remove(member);
+          model.remove(member);
+        } else {
+          double score = SCORES[random.nextInt(SCORES.length)];
+          set.put(member, ScoreValue.of(score));
+          model.put(member, score);
+        }
+      }
+      set.save();
+      return set;
+    });
   }
 
   private List<Scored> sorted() {
@@ -142,14 +141,13 @@ class ScoreOrderTest {
   @Test
   void rowsKeepFormatOneByteForByte() {
     GoldenFile golden = GoldenFile.read("rows-1.hex");
-    run.apply(
-        context -> {
-          StoredObject set = new StoredObject(context, NAME);
-          set.begin(ObjectType.SORTED_SET);
-          set.put(Bytes.utf8("m"), ScoreValue.of(-1.5));
-          set.save();
-          return set;
-        });
+    run.apply(context -> {
+      StoredObject set = new StoredObject(context, NAME);
+      set.begin(ObjectType.SORTED_SET);
+      set.put(Bytes.utf8("m"), ScoreValue.of(-1.5));
+      set.save();
+      return set;
+    });
     for (String name : List.of("object-scored", "object-by-score", "object-score-count")) {
       assertThat(run.rows())
           .as(name)

@@ -176,11 +176,10 @@ class RecordMoveTest {
         new LocalReplica(new InMemoryTablets(), FeatureLevel.FIRST, List.of(new KvMachine()))) {
       apply(replica, new KvCommand.Put(id, Bytes.utf8("v"), 0, 0));
       replica.apply(1, List.of(new KernelCommand.RaiseLevel(2).toCommand()));
-      replica.afterEachLook(
-          () -> {
-            replica.afterEachLook(() -> {});
-            apply(replica, new KvCommand.MoveRecords(1));
-          });
+      replica.afterEachLook(() -> {
+        replica.afterEachLook(() -> {});
+        apply(replica, new KvCommand.MoveRecords(1));
+      });
       Query get = new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
       assertThat(KvResultCodec.decode(replica.ask(get)))
           .isEqualTo(new KvResult.Found(1, 1, Bytes.utf8("v")));

@@ -47,9 +47,8 @@ class ClusterRangeScanTest {
         assertThat(
                 ClusterCount.count(
                     groups, request.table(), names, Optional.empty(), TestOptions.pooled()))
-            .isCompletedWithValueMatching(
-                found ->
-                    found.value().equals(new ClusterCount.Part(expected.size(), Optional.empty())));
+            .isCompletedWithValueMatching(found ->
+                found.value().equals(new ClusterCount.Part(expected.size(), Optional.empty())));
       }
     }
   }
@@ -212,13 +211,12 @@ class ClusterRangeScanTest {
           ClusterRangeScan.page(groups, next, TestOptions.pooled()).join().value();
       assertThat(page.records().size()).isLessThanOrEqualTo(all.limit());
       page.records()
-          .forEach(
-              named ->
-                  walked.add(
-                      new Listed(
-                          new RecordId(named.kind(), all.table(), named.record().name()),
-                          named.record().version(),
-                          named.record().value())));
+          .forEach(named ->
+              walked.add(
+                  new Listed(
+                      new RecordId(named.kind(), all.table(), named.record().name()),
+                      named.record().version(),
+                      named.record().value())));
       rest = page.last().map(last -> all.behind(last).names());
       afterPage.run();
     }

@@ -40,24 +40,20 @@ class StepLoopTest {
                 () -> StepLoop.run(() -> CompletableFuture.failedFuture(failure)).join()))
         .hasCause(failure);
     assertThat(
-            catchThrowable(
-                () ->
-                    StepLoop.run(
-                            () -> {
-                              throw failure;
-                            })
-                        .join()))
+            catchThrowable(() ->
+                StepLoop.run(
+                        () -> {
+                          throw failure;
+                        })
+                    .join()))
         .hasCause(failure);
     assertThat(
-            catchThrowable(
-                () ->
-                    StepLoop.run(
-                            () ->
-                                CompletableFuture.supplyAsync(
-                                    () -> {
-                                      throw failure;
-                                    }))
-                        .join()))
+            catchThrowable(() ->
+                StepLoop.run(() ->
+                        CompletableFuture.supplyAsync(() -> {
+                          throw failure;
+                        }))
+                    .join()))
         .hasCause(failure);
   }
 }

@@ -58,11 +58,10 @@ class CacheEpochsTest {
             .toList();
     List<GroupRecord> groups =
         INITIAL.groups().stream()
-            .map(
-                record ->
-                    record.name().equals("cache-0")
-                        ? new GroupRecord(group.name(), 0, 0, record.voters(), List.of())
-                        : record)
+            .map(record ->
+                record.name().equals("cache-0")
+                    ? new GroupRecord(group.name(), 0, 0, record.voters(), List.of())
+                    : record)
             .toList();
     return new ClusterMap(
         INITIAL.clusterId(),
@@ -239,11 +238,10 @@ class CacheEpochsTest {
 
   private static List<PeerId> peers(int... indexes) {
     return IntStream.range(0, indexes.length)
-        .mapToObj(
-            i -> {
-              PeerId node = INITIAL.nodes().get(i).peer();
-              return new PeerId(node.host(), node.port(), indexes[i]);
-            })
+        .mapToObj(i -> {
+          PeerId node = INITIAL.nodes().get(i).peer();
+          return new PeerId(node.host(), node.port(), indexes[i]);
+        })
         .toList();
   }
 }

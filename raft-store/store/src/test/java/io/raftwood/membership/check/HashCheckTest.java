@@ -293,22 +293,21 @@ class HashCheckTest {
     if (lostBarriers.getAndDecrement() > 0) {
       return CompletableFuture.failedFuture(new OutcomeUnknownException("the leader stepped down"));
     }
-    nodes.forEach(
-        (address, replicas) -> {
-          FakeReplica replica = replicas.get(group);
-          if (replica == null || replica.applied < 0) {
-            return;
-          }
-          replica.applied = 10 + id;
-          int left = skips.merge(address, -1, Integer::sum);
-          if (left < 0) {
-            CompletableFuture<StateHash> hash = new CompletableFuture<>();
-            replica.hashes.put(id, hash);
-            var unused =
-                scheduler.schedule(
-                    () -> hash.complete(new StateHash("aa", 7)), 20, TimeUnit.MILLISECONDS);
-          }
-        });
+    nodes.forEach((address, replicas) -> {
+      FakeReplica replica = replicas.get(group);
+      if (replica == null || replica.applied < 0) {
+        return;
+      }
+      replica.applied = 10 + id;
+      int left = skips.merge(address, -1, Integer::sum);
+      if (left < 0) {
+        CompletableFuture<StateHash> hash = new CompletableFuture<>();
+        replica.hashes.put(id, hash);
+        var unused =
+            scheduler.schedule(
+                () -> hash.complete(new StateHash("aa", 7)), 20, TimeUnit.MILLISECONDS);
+      }
+    });
     return CompletableFuture.completedFuture(10 + id);
   }
 

@@ -274,18 +274,15 @@ final class ModelGroup {
                             now.learners().stream()
                                 .filter(peer -> !promoted.contains(peer))
                                 .toList()))
-                .thenCompose(
-                    done ->
-                        configure(
-                            by, now -> new Configuration(voters, now.voters(), now.learners())))
+                .thenCompose(done ->
+                    configure(by, now -> new Configuration(voters, now.voters(), now.learners())))
                 .thenCompose(done -> leaveJoint(by)));
   }
 
   private CompletableFuture<Bytes> leaveJoint(ModelReplica by) {
     return configure(by, now -> new Configuration(now.voters(), List.of(), now.learners()))
-        .whenComplete(
-            (done, failure) ->
-                leader = leader == by && !configuration().votes(by.peer) ? null : leader);
+        .whenComplete((done, failure) ->
+            leader = leader == by && !configuration().votes(by.peer) ? null : leader);
   }
 
   CompletableFuture<Void> transferLeadership(ModelReplica by, PeerId to) {

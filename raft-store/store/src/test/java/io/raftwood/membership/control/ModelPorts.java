@@ -155,20 +155,18 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
         leader(ClusterMap.META_GROUP)
             .map(leader -> world.meta().propose(leader, command))
             .orElseGet(() -> CompletableFuture.failedFuture(unavailable(ClusterMap.META_GROUP)))
-            .whenComplete(
-                (bytes, failure) -> {
-                  if (failure == null && world.slow && world.random.nextInt(10) == 0) {
-                    result.completeExceptionally(new OutcomeUnknownException("the reply is lost"));
-                  } else if (failure == null) {
-                    process.directory.offer(world.map());
-                    result.complete(ClusterResultCodec.decode(bytes));
-                  } else if (attempts == 0) {
-                    result.completeExceptionally(failure);
-                  } else {
-                    world.network.after(
-                        ModelGroup.TICK, () -> propose(command, result, attempts - 1));
-                  }
-                });
+            .whenComplete((bytes, failure) -> {
+              if (failure == null && world.slow && world.random.nextInt(10) == 0) {
+                result.completeExceptionally(new OutcomeUnknownException("the reply is lost"));
+              } else if (failure == null) {
+                process.directory.offer(world.map());
+                result.complete(ClusterResultCodec.decode(bytes));
+              } else if (attempts == 0) {
+                result.completeExceptionally(failure);
+              } else {
+                world.network.after(ModelGroup.TICK, () -> propose(command, result, attempts - 1));
+              }
+            });
   }
 
   @Override
@@ -181,11 +179,10 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
   /** What the leader of {@code group} replies. */
   private <T> CompletableFuture<T> at(String group, Function<ModelReplica, T> query) {
     CompletableFuture<ModelReplica> reached = new CompletableFuture<>();
-    world.soon(
-        () ->
-            leader(group)
-                .ifPresentOrElse(
-                    reached::complete, () -> reached.completeExceptionally(unavailable(group))));
+    world.soon(() ->
+        leader(group)
+            .ifPresentOrElse(
+                reached::complete, () -> reached.completeExceptionally(unavailable(group))));
     return reached.thenApply(query);
   }
 

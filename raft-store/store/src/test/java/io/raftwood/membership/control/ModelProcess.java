@@ -131,11 +131,10 @@ final class ModelProcess implements HostedReplicas {
     Duration period = Duration.ofMillis(millis);
     Runnable[] repeated = new Runnable[1];
     repeated[0] =
-        alive(
-            () -> {
-              task.run();
-              world.network.after(period, repeated[0]);
-            });
+        alive(() -> {
+          task.run();
+          world.network.after(period, repeated[0]);
+        });
     world.soon(repeated[0]);
   }
 

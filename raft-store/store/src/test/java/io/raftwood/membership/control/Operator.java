@@ -38,22 +38,20 @@ final class Operator {
             endpoint()
                 .changes
                 .make(change, force, ModelPorts.NEVER)
-                .thenApply(
-                    result ->
-                        result.verdict() == NodeChangeResult.Verdict.MADE ? "" : result.message()));
+                .thenApply(result ->
+                    result.verdict() == NodeChangeResult.Verdict.MADE ? "" : result.message()));
   }
 
   /** Adds a node, and starts it if the map has it, whatever the reply was. */
   CompletableFuture<String> add(String zone) {
     ModelNode node = new ModelNode(world, Formations.member(++lastNumber), zone);
     return send(new NodeChange.Add(node.name, node.http, node.raft), false)
-        .whenComplete(
-            (refusal, failure) -> {
-              if (world.map().node(node.name).isPresent()) {
-                world.nodes.add(node);
-                node.start();
-              }
-            });
+        .whenComplete((refusal, failure) -> {
+          if (world.map().node(node.name).isPresent()) {
+            world.nodes.add(node);
+            node.start();
+          }
+        });
   }
 
   CompletableFuture<String> grow(int groups) {
@@ -90,11 +88,10 @@ final class Operator {
             endpoint()
                 .ports
                 .propose(command, ModelPorts.NEVER)
-                .thenApply(
-                    result ->
-                        result instanceof ClusterResult.InvalidPlacement refused
-                            ? refused.reason()
-                            : ""));
+                .thenApply(result ->
+                    result instanceof ClusterResult.InvalidPlacement refused
+                        ? refused.reason()
+                        : ""));
   }
 
   private CompletableFuture<String> noted(
@@ -102,12 +99,11 @@ final class Operator {
     world.note("admin %s", command);
     return call.get()
         .exceptionally(this::refusal)
-        .whenComplete(
-            (refusal, failure) -> {
-              if (!refusal.isEmpty()) {
-                world.note("  %s: %s", command, refusal);
-              }
-            });
+        .whenComplete((refusal, failure) -> {
+          if (!refusal.isEmpty()) {
+            world.note("  %s: %s", command, refusal);
+          }
+        });
   }
 
   private String refusal(Throwable failure) {

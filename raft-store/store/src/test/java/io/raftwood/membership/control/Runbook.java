@@ -30,14 +30,11 @@ record Runbook(World world, Operator operator) {
   /** Whether the meta group and each data group have a majority on the {@code sound} nodes. */
   static boolean hasMajorities(World world, Predicate<ModelNode> sound) {
     return Stream.concat(Stream.of(world.meta()), world.dataGroups().stream())
-        .allMatch(
-            group ->
-                group
-                    .configuration()
-                    .hasQuorum(
-                        peer ->
-                            world.nodes.stream()
-                                .anyMatch(node -> sound.test(node) && has(node, peer))));
+        .allMatch(group ->
+            group
+                .configuration()
+                .hasQuorum(peer ->
+                    world.nodes.stream().anyMatch(node -> sound.test(node) && has(node, peer))));
   }
 
   /** A founder of a new group may have yet to take its seed from the parent's log. */
@@ -126,11 +123,10 @@ record Runbook(World world, Operator operator) {
     }
     for (String zone : world.zoned ? World.ZONES : List.<String>of()) {
       if (world.nodes.stream()
-          .noneMatch(
-              node ->
-                  !node.lost
-                      && node.zone.equals(zone)
-                      && standing(node.name).equals(Optional.of(MemberState.ACTIVE)))) {
+          .noneMatch(node ->
+              !node.lost
+                  && node.zone.equals(zone)
+                  && standing(node.name).equals(Optional.of(MemberState.ACTIVE)))) {
         succeed(() -> operator.add(zone));
       }
     }
@@ -169,11 +165,10 @@ record Runbook(World world, Operator operator) {
   }
 
   private void remove(String node) {
-    succeed(
-        () ->
-            standing(node).isEmpty()
-                ? CompletableFuture.completedFuture("")
-                : operator.send(new NodeChange.Remove(node), false));
+    succeed(() ->
+        standing(node).isEmpty()
+            ? CompletableFuture.completedFuture("")
+            : operator.send(new NodeChange.Remove(node), false));
     await("remove --wait", () -> standing(node).isEmpty());
   }
 
@@ -219,11 +214,10 @@ record Runbook(World world, Operator operator) {
   /** An operator can ask for more voters than the zones have nodes for. */
   private boolean outlastsEachZone(ModelGroup group) {
     return World.ZONES.stream()
-        .allMatch(
-            zone ->
-                group
-                    .configuration()
-                    .hasQuorum(peer -> !group.running.get(peer).node.zone.equals(zone)));
+        .allMatch(zone ->
+            group
+                .configuration()
+                .hasQuorum(peer -> !group.running.get(peer).node.zone.equals(zone)));
   }
 
   /** A command may fail for a moment, as during a leadership transfer. */

@@ -173,11 +173,9 @@ record Unattended(World world, Runbook runbook) {
 
   private boolean hasNoStaleReplicas() {
     return world.nodes.stream()
-        .allMatch(
-            node ->
-                world.map().dataGroups().stream()
-                    .allMatch(
-                        group ->
-                            group.hostedBy(node.name) == node.stored.containsKey(group.name())));
+        .allMatch(node ->
+            world.map().dataGroups().stream()
+                .allMatch(
+                    group -> group.hostedBy(node.name) == node.stored.containsKey(group.name())));
   }
 }

@@ -401,12 +401,11 @@ class JoinRulesTest {
   private static ClusterMap mapWith(int number, String incarnation, int index, long starts) {
     List<NodeRecord> nodes =
         MAP.nodes().stream()
-            .map(
-                node ->
-                    node.name().equals("n" + number)
-                        ? new NodeRecord(
-                            node.name(), node.http(), node.raft(), incarnation, index, starts)
-                        : node)
+            .map(node ->
+                node.name().equals("n" + number)
+                    ? new NodeRecord(
+                        node.name(), node.http(), node.raft(), incarnation, index, starts)
+                    : node)
             .toList();
     return new ClusterMap(MAP.clusterId(), MAP.epoch() + 1, nodes, MAP.groups());
   }

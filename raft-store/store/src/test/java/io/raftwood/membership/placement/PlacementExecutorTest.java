@@ -200,11 +200,10 @@ class PlacementExecutorTest {
     return (address, kind, request, timeout) ->
         steps
             .serve(request)
-            .thenApply(
-                bytes -> {
-                  replies.add(MembershipStepReply.decode(bytes));
-                  return bytes;
-                });
+            .thenApply(bytes -> {
+              replies.add(MembershipStepReply.decode(bytes));
+              return bytes;
+            });
   }
 
   private List<String> asked(String group) {

@@ -58,10 +58,9 @@ class BarrierHashesTest {
   @Test
   void theSnapshotIsClosedThoughNobodyWillHashIt() {
     BarrierHashes stopped =
-        new BarrierHashes(
-            task -> {
-              throw new RejectedExecutionException("stopped");
-            });
+        new BarrierHashes(task -> {
+          throw new RejectedExecutionException("stopped");
+        });
     stopped.take(1, tablet.snapshot());
     assertThat(stopped.find(1).orElseThrow()).isCompletedExceptionally();
     tablet.close(); // waits for every snapshot

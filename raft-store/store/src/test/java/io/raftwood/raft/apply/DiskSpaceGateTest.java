@@ -41,11 +41,10 @@ class DiskSpaceGateTest {
   void onAFullDiskWhatAddsIsRefusedAndSaysThatNothingWasDone() {
     space = DiskSpace.FULL;
     assertThat(gate.refusal(ADDING))
-        .hasValueSatisfying(
-            refusal -> {
-              assertThat(refusal.certainlyNotApplied()).isTrue();
-              assertThat(refusal).hasMessageContaining("data-0").hasMessageContaining("full");
-            });
+        .hasValueSatisfying(refusal -> {
+          assertThat(refusal.certainlyNotApplied()).isTrue();
+          assertThat(refusal).hasMessageContaining("data-0").hasMessageContaining("full");
+        });
     assertThat(gate.refusal(STRANGE)).isPresent();
     assertThat(gate.refusal(REMOVING)).isEmpty();
     assertThat(gate.refusal(BARRIER)).isEmpty();

@@ -101,14 +101,13 @@ class EntryCodecTest {
             "010501",
             pinned,
             "01050203020380040f01")
-        .forEach(
-            (next, hex) -> {
-              KernelCommand adopt =
-                  new KernelCommand.AdoptRule(SlotRange.ALL, SlotRule.HASH_TAGS, 5, next);
-              assertThat(adopt.toCommand().payload().toHex())
-                  .isEqualTo("0107" + SlotRange.LAYOUT.encode(SlotRange.ALL).toHex() + hex);
-              assertThat(KernelCommand.decode(adopt.toCommand().payload())).isEqualTo(adopt);
-            });
+        .forEach((next, hex) -> {
+          KernelCommand adopt =
+              new KernelCommand.AdoptRule(SlotRange.ALL, SlotRule.HASH_TAGS, 5, next);
+          assertThat(adopt.toCommand().payload().toHex())
+              .isEqualTo("0107" + SlotRange.LAYOUT.encode(SlotRange.ALL).toHex() + hex);
+          assertThat(KernelCommand.decode(adopt.toCommand().payload())).isEqualTo(adopt);
+        });
   }
 
   private static void assertKept(Bytes golden, Entry entry) {

@@ -288,12 +288,11 @@ class JRaftGroupIT {
       int leader = cluster.awaitLeader();
       putMany(cluster, leader, 0, 10);
       for (int i = 0; i < burners; i++) {
-        busy.submit(
-            () -> {
-              while (!done.get()) {
-                Thread.onSpinWait();
-              }
-            });
+        busy.submit(() -> {
+          while (!done.get()) {
+            Thread.onSpinWait();
+          }
+        });
       }
       List<io.raftwood.raft.PeerId> all =
           List.of(cluster.peer(0), cluster.peer(1), cluster.peer(2));

@@ -63,11 +63,10 @@ class LeaseReadIT {
       CompletableFuture<Void> goOn = new CompletableFuture<>();
       cluster
           .replica(leader)
-          .onApplied(
-              () -> {
-                held.complete(null);
-                goOn.join();
-              });
+          .onApplied(() -> {
+            held.complete(null);
+            goOn.join();
+          });
       try {
         write(cluster, leader, "other", "x");
         held.join();

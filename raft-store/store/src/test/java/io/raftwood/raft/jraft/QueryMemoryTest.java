@@ -82,12 +82,11 @@ class QueryMemoryTest {
   void aTaskKeepsTheSlotOfItsLatestQueryAndNeverWaitsForItself() {
     other.release();
 
-    ReplyScope.run(
-        () -> {
-          assertThat(heavyQuery()).isCompletedWithValue("read");
-          assertThat(heavyQuery()).isCompletedWithValue("read");
-          assertThat(memory.isBusy()).isTrue();
-        });
+    ReplyScope.run(() -> {
+      assertThat(heavyQuery()).isCompletedWithValue("read");
+      assertThat(heavyQuery()).isCompletedWithValue("read");
+      assertThat(memory.isBusy()).isTrue();
+    });
 
     assertThat(memory.usage()).isEqualTo(UNUSED);
   }
@@ -97,11 +96,10 @@ class QueryMemoryTest {
   void theEndOfANestedScopeReleasesTheSlot() {
     other.release();
 
-    ReplyScope.run(
-        () -> {
-          ReplyScope.run(() -> assertThat(heavyQuery()).isCompletedWithValue("read"));
-          assertThat(memory.usage()).isEqualTo(UNUSED);
-        });
+    ReplyScope.run(() -> {
+      ReplyScope.run(() -> assertThat(heavyQuery()).isCompletedWithValue("read"));
+      assertThat(memory.usage()).isEqualTo(UNUSED);
+    });
   }
 
   @Test

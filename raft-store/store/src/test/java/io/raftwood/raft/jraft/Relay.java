@@ -28,15 +28,14 @@ final class Relay implements AutoCloseable {
   /** Stands at {@code port} before {@code target}. */
   Relay(int port, int target) throws IOException {
     door = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-    start(
-        () -> {
-          while (true) {
-            Socket client = door.accept();
-            Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-            start(() -> carry(client, server, true));
-            start(() -> carry(server, client, false));
-          }
-        });
+    start(() -> {
+      while (true) {
+        Socket client = door.accept();
+        Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
+        start(() -> carry(client, server, true));
+        start(() -> carry(server, client, false));
+      }
+    });
   }
 
   /** Alters the hundredth {@code letter} that goes by, wherever a message is cut into pieces. */
@@ -87,14 +86,13 @@ final class Relay implements AutoCloseable {
 
   private static void start(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException e) {
-                // One end was closed: so is the other.
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            // One end was closed: so is the other.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -38,11 +38,10 @@ final class SlowSnapshotSource implements AutoCloseable {
 
   private void asked(RpcContext context, GetFileRequest request) {
     asked.complete(null);
-    failed.thenRun(
-        () ->
-            context.sendResponse(
-                RpcFactoryHelper.responseFactory()
-                    .newResponse(
-                        GetFileResponse.getDefaultInstance(), RaftError.ENOENT, "no snapshot")));
+    failed.thenRun(() ->
+        context.sendResponse(
+            RpcFactoryHelper.responseFactory()
+                .newResponse(
+                    GetFileResponse.getDefaultInstance(), RaftError.ENOENT, "no snapshot")));
   }
 }

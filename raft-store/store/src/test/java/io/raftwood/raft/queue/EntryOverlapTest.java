@@ -178,12 +178,11 @@ class EntryOverlapTest {
           long began = now;
           var unused =
               submit(100)
-                  .thenRun(
-                      () -> {
-                        writes++;
-                        lateWrites += 4 * (now - began) > 5 * journey ? 1 : 0;
-                        repeat(pauseNanos);
-                      });
+                  .thenRun(() -> {
+                    writes++;
+                    lateWrites += 4 * (now - began) > 5 * journey ? 1 : 0;
+                    repeat(pauseNanos);
+                  });
         });
   }
 

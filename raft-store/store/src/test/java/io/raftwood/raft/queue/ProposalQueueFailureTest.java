@@ -166,14 +166,13 @@ class ProposalQueueFailureTest {
     List<CompletableFuture<Committed>> all = new ArrayList<>();
     for (int i = 0; i < 500; i++) {
       CompletableFuture<Committed> one = refused.submit(command("c" + i), LATER);
-      one.whenComplete(
-          (done, failed) -> {
-            if (inside.compareAndSet(false, true)) {
-              for (int more = 0; more < 500; more++) {
-                all.add(refused.submit(command("more"), LATER));
-              }
-            }
-          });
+      one.whenComplete((done, failed) -> {
+        if (inside.compareAndSet(false, true)) {
+          for (int more = 0; more < 500; more++) {
+            all.add(refused.submit(command("more"), LATER));
+          }
+        }
+      });
       all.add(one);
     }
     assertThat(all)
@@ -203,12 +202,11 @@ class ProposalQueueFailureTest {
   void aSinkThatThrowsDoesNotStopTheQueue() {
     AtomicBoolean broken = new AtomicBoolean(true);
     RecordingSink throwing =
-        new RecordingSink(
-            outcome -> {
-              if (broken.get()) {
-                throw new IllegalStateException("broken");
-              }
-            });
+        new RecordingSink(outcome -> {
+          if (broken.get()) {
+            throw new IllegalStateException("broken");
+          }
+        });
     ProposalQueue shaken = queue(10, throwing);
     assertThat(failure(shaken.submit(command("a"), LATER)))
         .isInstanceOf(OutcomeUnknownException.class);
@@ -257,13 +255,11 @@ class ProposalQueueFailureTest {
   void aSinkThatAnswersOnAnotherThreadWhileItBlocksDoesNotDeadlock() {
     CountDownLatch replied = new CountDownLatch(1);
     RecordingSink waiting =
-        new RecordingSink(
-            outcome -> {
-              CompletableFuture.runAsync(
-                      () -> outcome.failed(new OutcomeUnknownException("elsewhere")))
-                  .join();
-              replied.countDown();
-            });
+        new RecordingSink(outcome -> {
+          CompletableFuture.runAsync(() -> outcome.failed(new OutcomeUnknownException("elsewhere")))
+              .join();
+          replied.countDown();
+        });
     ProposalQueue other = queue(10, waiting);
     assertThat(failure(other.submit(command("a"), LATER)))
         .isInstanceOf(OutcomeUnknownException.class);

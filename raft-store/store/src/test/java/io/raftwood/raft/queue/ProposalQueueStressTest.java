@@ -135,16 +135,15 @@ class ProposalQueueStressTest {
   private CompletableFuture<?> submit(Bytes payload, Deadline deadline) {
     return queue
         .submit(Command.of(9, payload), deadline)
-        .handle(
-            (committed, failure) -> {
-              completions.computeIfAbsent(payload, key -> new AtomicInteger()).incrementAndGet();
-              if (failure == null) {
-                assertThat(committed.result()).isEqualTo(payload);
-              } else if (((ReplicationException) failure).certainlyNotApplied()) {
-                certainlyNot.put(payload, true);
-              }
-              return committed;
-            });
+        .handle((committed, failure) -> {
+          completions.computeIfAbsent(payload, key -> new AtomicInteger()).incrementAndGet();
+          if (failure == null) {
+            assertThat(committed.result()).isEqualTo(payload);
+          } else if (((ReplicationException) failure).certainlyNotApplied()) {
+            certainlyNot.put(payload, true);
+          }
+          return committed;
+        });
   }
 
   private void append(Bytes entry, EntrySink.Outcome outcome) {
@@ -152,12 +151,11 @@ class ProposalQueueStressTest {
     inFlightMost.accumulateAndGet(now, Math::max);
     List<Bytes> payloads =
         EntryCodec.decode(entry).commands().stream().map(Command::payload).toList();
-    applying.execute(
-        () -> {
-          applied.addAll(payloads);
-          inFlight.decrementAndGet();
-          outcome.applied(payloads, index.incrementAndGet());
-        });
+    applying.execute(() -> {
+      applied.addAll(payloads);
+      inFlight.decrementAndGet();
+      outcome.applied(payloads, index.incrementAndGet());
+    });
   }
 
   private void assertOrder() {

@@ -220,11 +220,10 @@ class ProposalQueueTest {
     if (left > 0) {
       chained
           .submit(command("c" + left), LATER)
-          .thenRun(
-              () -> {
-                order.add("c" + left);
-                chain(chained, left - 1, order);
-              });
+          .thenRun(() -> {
+            order.add("c" + left);
+            chain(chained, left - 1, order);
+          });
     }
   }
 

@@ -133,13 +133,12 @@ class ReadIndexQueueTest {
     assertUnavailable(failing.join(LATER));
     AtomicInteger calls = new AtomicInteger();
     ReadIndexQueue throwing =
-        queue(
-            () -> {
-              if (calls.incrementAndGet() == 1) {
-                throw new IllegalStateException("broken");
-              }
-              return CompletableFuture.completedFuture(null);
-            });
+        queue(() -> {
+          if (calls.incrementAndGet() == 1) {
+            throw new IllegalStateException("broken");
+          }
+          return CompletableFuture.completedFuture(null);
+        });
     assertUnavailable(throwing.join(LATER));
     assertThat(throwing.join(LATER)).isCompleted();
   }
@@ -165,27 +164,25 @@ class ReadIndexQueueTest {
     AtomicInteger most = new AtomicInteger();
     ExecutorService raft = Executors.newSingleThreadExecutor();
     ReadIndexQueue loaded =
-        queue(
-            () -> {
-              long index = acknowledged.get();
-              most.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
-              return CompletableFuture.runAsync(
-                  () -> {
-                    confirmed.accumulateAndGet(index, Math::max);
-                    inFlight.decrementAndGet();
-                  },
-                  raft);
-            });
+        queue(() -> {
+          long index = acknowledged.get();
+          most.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
+          return CompletableFuture.runAsync(
+              () -> {
+                confirmed.accumulateAndGet(index, Math::max);
+                inFlight.decrementAndGet();
+              },
+              raft);
+        });
     try {
       List<Long> tooOld =
           IntStream.range(0, 20_000)
               .parallel()
-              .mapToObj(
-                  i -> {
-                    long seen = acknowledged.incrementAndGet();
-                    loaded.join(LATER).join();
-                    return confirmed.get() >= seen ? -1L : seen;
-                  })
+              .mapToObj(i -> {
+                long seen = acknowledged.incrementAndGet();
+                loaded.join(LATER).join();
+                return confirmed.get() >= seen ? -1L : seen;
+              })
               .filter(seen -> seen >= 0)
               .toList();
       assertThat(tooOld).isEmpty();
@@ -199,11 +196,10 @@ class ReadIndexQueueTest {
     if (left > 0) {
       immediate
           .join(LATER)
-          .thenRun(
-              () -> {
-                served.incrementAndGet();
-                chain(immediate, left - 1, served);
-              });
+          .thenRun(() -> {
+            served.incrementAndGet();
+            chain(immediate, left - 1, served);
+          });
     }
   }
 

@@ -83,11 +83,10 @@ class ApplyViewTest {
   }
 
   private void create(int object, int elements) {
-    commit(
-        batch -> {
-          batch.assumeUnused(new KeyRange(rows(object).from(), Keyspace.ELEMENT.range().to()));
-          IntStream.range(0, elements).forEach(i -> batch.put(key(object, i), VALUE));
-        });
+    commit(batch -> {
+      batch.assumeUnused(new KeyRange(rows(object).from(), Keyspace.ELEMENT.range().to()));
+      IntStream.range(0, elements).forEach(i -> batch.put(key(object, i), VALUE));
+    });
   }
 
   /** Keys and values in turn. */

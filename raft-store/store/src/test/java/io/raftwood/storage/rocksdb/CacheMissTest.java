@@ -171,11 +171,9 @@ class CacheMissTest {
   @Test
   void aMissClosesTheCursorsOfItsWork() {
     List<StorageCursor> opened = new ArrayList<>();
-    assertThatThrownBy(
-            () ->
-                DiskReads.limited(
-                    0,
-                    () -> opened.add(tablet.scan(KeyRange.ALL)) && tablet.get(key(0)).isPresent()))
+    assertThatThrownBy(() ->
+            DiskReads.limited(
+                0, () -> opened.add(tablet.scan(KeyRange.ALL)) && tablet.get(key(0)).isPresent()))
         .isInstanceOf(CacheMissException.class);
     assertThat(opened.get(0).next()).isFalse();
   }
@@ -187,12 +185,11 @@ class CacheMissTest {
     batch
         .readAhead()
         .orElseThrow()
-        .expect(
-            view -> {
-              view.get(key(0));
-              opened.add(view.scan(KeyRange.ALL));
-              throw new IllegalStateException("cut short");
-            });
+        .expect(view -> {
+          view.get(key(0));
+          opened.add(view.scan(KeyRange.ALL));
+          throw new IllegalStateException("cut short");
+        });
     assertThat(batch.get(key(0))).contains(key(0));
     assertThat(few(opened.get(0))).isEmpty();
   }
@@ -200,11 +197,10 @@ class CacheMissTest {
   @Test
   void aCommitNeitherWaitsForAReadOfTheDiskNorRestartsIt() {
     AtomicInteger lookups = new AtomicInteger();
-    disk.listen(
-        (reads, nanos) -> {
-          lookups.incrementAndGet();
-          CompletableFuture.runAsync(this::overwrite).join();
-        });
+    disk.listen((reads, nanos) -> {
+      lookups.incrementAndGet();
+      CompletableFuture.runAsync(this::overwrite).join();
+    });
     assertThat(tablet.get(key(0))).contains(key(0));
     assertThat(tablet.get(key(0))).contains(key(1));
     assertThat(lookups).hasValue(1);

@@ -101,9 +101,8 @@ public sealed interface ImportProbe {
       }
     }
     TargetKeys target = new TargetKeys(session);
-    keys.forEach(
-        (database, names) ->
-            target.present(database, names).forEach(name -> found.add(new OfKey(database, name))));
+    keys.forEach((database, names) ->
+        target.present(database, names).forEach(name -> found.add(new OfKey(database, name))));
     new BatchCalls(session)
         .ask(
             calls,

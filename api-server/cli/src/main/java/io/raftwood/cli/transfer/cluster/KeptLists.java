@@ -40,11 +40,10 @@ final class KeptLists {
     items.stream()
         .flatMap(item -> item.ofList().stream())
         .filter(element -> element.beginsList() && !has(element))
-        .forEach(
-            first ->
-                begun
-                    .computeIfAbsent(first.database(), database -> new ArrayList<>())
-                    .add(first.name()));
+        .forEach(first ->
+            begun
+                .computeIfAbsent(first.database(), database -> new ArrayList<>())
+                .add(first.name()));
     begun.forEach(
         (database, names) -> target.lists(database, names).forEach(name -> keep(database, name)));
     return items.stream().filter(item -> item.ofList().filter(this::has).isEmpty()).toList();

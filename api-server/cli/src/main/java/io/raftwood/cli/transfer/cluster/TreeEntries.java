@@ -29,12 +29,11 @@ record TreeEntries(CommandSession session) {
   ImportCounts store(List<TreeEntry> entries, boolean replace) {
     String lines =
         entries.stream()
-            .map(
-                one ->
-                    PercentEncoder.URL.encode(one.key())
-                        + "\t"
-                        + PercentEncoder.URL.encode(one.value())
-                        + "\n")
+            .map(one ->
+                PercentEncoder.URL.encode(one.key())
+                    + "\t"
+                    + PercentEncoder.URL.encode(one.value())
+                    + "\n")
             .collect(Collectors.joining());
     ApiRequest request =
         ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())
@@ -53,16 +52,15 @@ record TreeEntries(CommandSession session) {
   /** A client that changes a key after it was read counts as the later writer. */
   private void replace(Map<TreeEntry, JSONObject> read) {
     List<JsonWriter> writes = new ArrayList<>();
-    read.forEach(
-        (entry, result) -> {
-          String old = result.getJSONObject("body").getString("data");
-          if (ImportProbe.isFound(result) && !Bytes.utf8(old).equals(entry.value())) {
-            writes.add(
-                ImportProbe.call("dt/setcas", entry)
-                    .base64("value64", entry.value())
-                    .base64("old_value64", Bytes.utf8(old)));
-          }
-        });
+    read.forEach((entry, result) -> {
+      String old = result.getJSONObject("body").getString("data");
+      if (ImportProbe.isFound(result) && !Bytes.utf8(old).equals(entry.value())) {
+        writes.add(
+            ImportProbe.call("dt/setcas", entry)
+                .base64("value64", entry.value())
+                .base64("old_value64", Bytes.utf8(old)));
+      }
+    });
     new BatchCalls(session).ask(writes, JsonWriter::toString, results -> {});
   }
 }

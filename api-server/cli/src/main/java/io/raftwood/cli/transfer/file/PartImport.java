@@ -107,11 +107,10 @@ public final class PartImport {
     StateLock lock =
         usual
             .or(() -> StateLock.tryOn(own))
-            .orElseThrow(
-                () ->
-                    new CommandFailedException(
-                        ExitCode.FAILED,
-                        "another import is using " + own + ": give each its own --state"));
+            .orElseThrow(() ->
+                new CommandFailedException(
+                    ExitCode.FAILED,
+                    "another import is using " + own + ": give each its own --state"));
     try (lock) {
       run(usual.isPresent() ? state : Optional.of(own), pace, report);
     }

@@ -136,10 +136,9 @@ final class UnfinishedKeys implements AutoCloseable {
   List<String> warnings() {
     return notes.keySet().stream()
         .filter(id -> id.startsWith(cluster()))
-        .map(
-            id ->
-                "raftwood: warning: %s is incomplete, according to %s: importing that key replaces it"
-                    .formatted(notes.get(id), state.file()))
+        .map(id ->
+            "raftwood: warning: %s is incomplete, according to %s: importing that key replaces it"
+                .formatted(notes.get(id), state.file()))
         .toList();
   }
 }

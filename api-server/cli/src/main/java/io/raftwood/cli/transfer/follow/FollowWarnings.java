@@ -70,11 +70,10 @@ final class FollowWarnings {
       put("clock", RedisInfo.OTHER_TIME);
     }
     info.databases()
-        .forEach(
-            (number, keys) ->
-                choice
-                    .gaps(Map.of(number, keys))
-                    .forEach(gap -> put("database " + number, "not followed: " + gap)));
+        .forEach((number, keys) ->
+            choice
+                .gaps(Map.of(number, keys))
+                .forEach(gap -> put("database " + number, "not followed: " + gap)));
     save();
   }
 

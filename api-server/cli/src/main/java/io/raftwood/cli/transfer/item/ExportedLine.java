@@ -165,10 +165,8 @@ public final class ExportedLine {
     String word = said("type").orElseThrow(() -> missing("type"));
     ObjectType type =
         ObjectType.of(word)
-            .orElseThrow(
-                () ->
-                    new MalformedJsonException(
-                        "type " + PrintableBytes.escaped(word) + " is unknown"));
+            .orElseThrow(() ->
+                new MalformedJsonException("type " + PrintableBytes.escaped(word) + " is unknown"));
     Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
     Bytes element =
         switch (type) {
@@ -320,15 +318,13 @@ public final class ExportedLine {
   /** A whole number, however it is written: some programs say 3.0, or "3" in quotes. */
   Optional<Long> whole(String name, long least, long most) {
     return said(name)
-        .map(
-            text ->
-                exactly(text)
-                    .filter(value -> value >= least && value <= most)
-                    .orElseThrow(
-                        () ->
-                            new MalformedJsonException(
-                                "%s %s is not an integer within %d..%d"
-                                    .formatted(name, PrintableBytes.escaped(text), least, most))));
+        .map(text ->
+            exactly(text)
+                .filter(value -> value >= least && value <= most)
+                .orElseThrow(() ->
+                    new MalformedJsonException(
+                        "%s %s is not an integer within %d..%d"
+                            .formatted(name, PrintableBytes.escaped(text), least, most))));
   }
 
   private static Optional<Long> exactly(String number) {

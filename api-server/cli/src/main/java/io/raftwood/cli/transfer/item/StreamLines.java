@@ -130,10 +130,9 @@ final class StreamLines {
   private static StreamId id(ExportedLine line, String member) {
     Bytes text = line.bytes(member, 1, StreamPart.NAME_BYTES_MAX);
     return StreamId.parse(text, 0)
-        .orElseThrow(
-            () ->
-                new MalformedJsonException(
-                    member + " " + PrintableBytes.escaped(text) + " is not the ID of an entry"));
+        .orElseThrow(() ->
+            new MalformedJsonException(
+                member + " " + PrintableBytes.escaped(text) + " is not the ID of an entry"));
   }
 
   private static Bytes name(ExportedLine line, String member) {

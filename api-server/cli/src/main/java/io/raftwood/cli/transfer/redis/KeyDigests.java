@@ -180,19 +180,17 @@ final class KeyDigests implements ItemSink, AutoCloseable {
     }
     Map<DatabaseKey, KeyDigest> others = other.load();
     load()
-        .forEach(
-            (key, own) ->
-                pairs.accept(
-                    key, own, Objects.requireNonNullElse(others.remove(key), KeyDigest.ABSENT)));
+        .forEach((key, own) ->
+            pairs.accept(
+                key, own, Objects.requireNonNullElse(others.remove(key), KeyDigest.ABSENT)));
     others.forEach((key, digest) -> pairs.accept(key, KeyDigest.ABSENT, digest));
   }
 
   private List<KeyDigests> split(int usedBits) {
     List<KeyDigests> parts =
         Stream.generate(() -> new KeyDigests(directory)).limit(1 << SPLIT_BITS).toList();
-    forEach(
-        (key, digest) ->
-            parts.get(key.hashCode() >>> usedBits & parts.size() - 1).write(key, digest));
+    forEach((key, digest) ->
+        parts.get(key.hashCode() >>> usedBits & parts.size() - 1).write(key, digest));
     close();
     return parts;
   }

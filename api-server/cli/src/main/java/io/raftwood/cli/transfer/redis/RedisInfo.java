@@ -132,13 +132,12 @@ public final class RedisInfo {
   /** The databases that have keys, with their number of keys. */
   public SortedMap<Integer, Long> databases() {
     SortedMap<Integer, Long> databases = new TreeMap<>();
-    fields.forEach(
-        (name, value) -> {
-          Matcher count = KEYS.matcher(value);
-          if (name.matches("db\\d{1,9}") && count.lookingAt()) {
-            databases.put(Integer.valueOf(name.substring(2)), Long.valueOf(count.group(1)));
-          }
-        });
+    fields.forEach((name, value) -> {
+      Matcher count = KEYS.matcher(value);
+      if (name.matches("db\\d{1,9}") && count.lookingAt()) {
+        databases.put(Integer.valueOf(name.substring(2)), Long.valueOf(count.group(1)));
+      }
+    });
     return databases;
   }
 

@@ -84,12 +84,11 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
             new RecordItem(RecordId.key(key.name), 1, 0, expiryMillis, values.get(Bytes.EMPTY)));
         return;
       }
-      values.forEach(
-          (element, value) ->
-              sink.element(
-                  database,
-                  new ElementItem(key.type.get(), key.name, 0, 0, expiryMillis, element, value)
-                      .withFieldExpiry(fieldExpiries.getOrDefault(element, 0L))));
+      values.forEach((element, value) ->
+          sink.element(
+              database,
+              new ElementItem(key.type.get(), key.name, 0, 0, expiryMillis, element, value)
+                  .withFieldExpiry(fieldExpiries.getOrDefault(element, 0L))));
     }
   }
 }

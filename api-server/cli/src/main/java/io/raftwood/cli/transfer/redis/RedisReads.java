@@ -69,32 +69,28 @@ final class RedisReads {
   List<RedisKey> look(List<Bytes> names) {
     Map<Bytes, Optional<ObjectType>> types = types(names);
     List<List<Bytes>> calls = new ArrayList<>();
-    types.forEach(
-        (name, type) -> {
-          calls.add(command(type.map(ObjectType::sizeCommand).orElse("STRLEN"), name));
-          if (type.isPresent()) {
-            calls.add(command("MEMORY", "USAGE", name, "SAMPLES", RedisKey.PIECE_ELEMENTS));
-          }
-        });
+    types.forEach((name, type) -> {
+      calls.add(command(type.map(ObjectType::sizeCommand).orElse("STRLEN"), name));
+      if (type.isPresent()) {
+        calls.add(command("MEMORY", "USAGE", name, "SAMPLES", RedisKey.PIECE_ELEMENTS));
+      }
+    });
     Iterator<RedisReply> replies = headroom.pipeline(calls);
     List<RedisKey> keys = new ArrayList<>();
-    types.forEach(
-        (name, type) -> {
-          RedisReply size = replies.next();
-          RedisReply memory = type.isPresent() ? replies.next() : size;
-          if (isRefused(name, size)) {
-            return;
-          }
-          long count = source.number(size);
-          long bytes =
-              memory instanceof RedisReply.Number said ? said.number() : count * ELEMENT_BYTES;
-          if (type.isEmpty() && bytes > KvLimits.FIRST_VALUE_BYTES_MAX) {
-            position.leftOut(name, LONG_VALUE);
-          } else {
-            keys.add(
-                new RedisKey(name, type, type.isPresent() ? count : 1, bytes, headroom.budget()));
-          }
-        });
+    types.forEach((name, type) -> {
+      RedisReply size = replies.next();
+      RedisReply memory = type.isPresent() ? replies.next() : size;
+      if (isRefused(name, size)) {
+        return;
+      }
+      long count = source.number(size);
+      long bytes = memory instanceof RedisReply.Number said ? said.number() : count * ELEMENT_BYTES;
+      if (type.isEmpty() && bytes > KvLimits.FIRST_VALUE_BYTES_MAX) {
+        position.leftOut(name, LONG_VALUE);
+      } else {
+        keys.add(new RedisKey(name, type, type.isPresent() ? count : 1, bytes, headroom.budget()));
+      }
+    });
     return keys;
   }
 
@@ -300,13 +296,12 @@ final class RedisReads {
     try {
       return reads
           .take(content)
-          .map(
-              parts -> {
-                Map<Bytes, Bytes> values = new LinkedHashMap<>();
-                parts.forEach(part -> values.put(part.place().encode(), part.value()));
-                String next = reads.isDone() ? FIRST_CURSOR : "more";
-                return new Piece(key, expiryMillis(source.number(expiry)), next, values);
-              });
+          .map(parts -> {
+            Map<Bytes, Bytes> values = new LinkedHashMap<>();
+            parts.forEach(part -> values.put(part.place().encode(), part.value()));
+            String next = reads.isDone() ? FIRST_CURSOR : "more";
+            return new Piece(key, expiryMillis(source.number(expiry)), next, values);
+          });
     } catch (MalformedBytesException e) {
       position.leftOut(key.name(), "the stream has " + e.getMessage());
       return Optional.empty();
@@ -360,10 +355,9 @@ final class RedisReads {
     Bytes text = source.bytes(reply);
     return ScoreValue.of(
         RedisDoubles.number(text)
-            .orElseThrow(
-                () ->
-                    source.failure(
-                        "has a score that is not a number: " + PrintableBytes.escaped(text))));
+            .orElseThrow(() ->
+                source.failure(
+                    "has a score that is not a number: " + PrintableBytes.escaped(text))));
   }
 
   /** Adds the expiries of fields. A hash that has lost a field meanwhile is read again later. */

@@ -57,13 +57,8 @@ public record DatabaseChoice(int source, int target, boolean all) {
             : "import each database separately, or give --all-databases";
     return databases.keySet().stream()
         .filter(number -> !includes(number))
-        .map(
-            number ->
-                LeftOutKeys.counted(databases.get(number))
-                    + " of database "
-                    + number
-                    + ": "
-                    + advice)
+        .map(number ->
+            LeftOutKeys.counted(databases.get(number)) + " of database " + number + ": " + advice)
         .toList();
   }
 

@@ -163,9 +163,8 @@ public final class SourceOptions {
     }
     return fromDatabase
         .map(source -> new DatabaseChoice(source, toDatabase.orElse(source), false))
-        .or(
-            () ->
-                Optional.of(DatabaseChoice.ALL).filter(all -> allDatabases || pattern.isPresent()));
+        .or(() ->
+            Optional.of(DatabaseChoice.ALL).filter(all -> allDatabases || pattern.isPresent()));
   }
 
   public String pattern() {
@@ -193,10 +192,8 @@ public final class SourceOptions {
 
   private String passwordOfUser() {
     return password()
-        .orElseThrow(
-            () ->
-                CommandFailedException.usage(
-                    "the source's user has no password: " + PASSWORD_ADVICE));
+        .orElseThrow(() ->
+            CommandFailedException.usage("the source's user has no password: " + PASSWORD_ADVICE));
   }
 
   private Optional<String> password() {

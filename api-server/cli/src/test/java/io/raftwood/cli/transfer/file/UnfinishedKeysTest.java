@@ -30,14 +30,13 @@ class UnfinishedKeysTest {
 
   private void failToBegin(int exitCode) {
     CommandFailedException failure = new CommandFailedException(exitCode, "failed");
-    assertThatThrownBy(
-            () ->
-                runInto("one")
-                    .begin(
-                        KEY,
-                        () -> {
-                          throw failure;
-                        }))
+    assertThatThrownBy(() ->
+            runInto("one")
+                .begin(
+                    KEY,
+                    () -> {
+                      throw failure;
+                    }))
         .isSameAs(failure);
   }
 

@@ -15,9 +15,8 @@ class ObjectLinesTest {
     List<Bytes> items =
         ObjectSample.backup(sample.storedAs("k")).stream()
             .map(ItemLines::ofRecords)
-            .map(
-                line ->
-                    ((ImportItem.Element) ExportedLine.read(line).orElseThrow()).item().encode())
+            .map(line ->
+                ((ImportItem.Element) ExportedLine.read(line).orElseThrow()).item().encode())
             .toList();
 
     sample.assertWhole(ObjectSample.restored(RestoreRule.IMPORT, items), "k");

@@ -115,12 +115,10 @@ public final class CredentialCheck {
     }
     CompletableFuture<Optional<Login>> found =
         now.list().isEmpty() ? NOBODY : among(now, header, client);
-    return found.thenCompose(
-        user ->
-            user.isPresent()
-                ? CompletableFuture.completedFuture(user)
-                : CompletableFuture.failedFuture(
-                    new RequestRefusedException(Outcome.NOT_READY, "")));
+    return found.thenCompose(user ->
+        user.isPresent()
+            ? CompletableFuture.completedFuture(user)
+            : CompletableFuture.failedFuture(new RequestRefusedException(Outcome.NOT_READY, "")));
   }
 
   private CompletableFuture<Optional<Login>> among(Users now, String header, Bytes client) {
@@ -171,25 +169,24 @@ public final class CredentialCheck {
     }
     tries.begin(client);
     work.submit(() -> verify(given.password(), named, now))
-        .whenComplete(
-            (user, failure) -> {
-              tries.end(client);
-              if (failure != null) {
-                wrong.undone(guesser);
-              } else if (user.isPresent()) {
-                remember(digest, new Verified(now.version(), user.get()));
-                old.note(user.get());
-                wrong.right(guesser);
-              } else {
-                wrong.wrong(digest, named);
-              }
-              inFlight.remove(digest);
-              if (failure == null) {
-                begun.complete(user);
-              } else {
-                begun.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((user, failure) -> {
+          tries.end(client);
+          if (failure != null) {
+            wrong.undone(guesser);
+          } else if (user.isPresent()) {
+            remember(digest, new Verified(now.version(), user.get()));
+            old.note(user.get());
+            wrong.right(guesser);
+          } else {
+            wrong.wrong(digest, named);
+          }
+          inFlight.remove(digest);
+          if (failure == null) {
+            begun.complete(user);
+          } else {
+            begun.completeExceptionally(failure);
+          }
+        });
     return begun;
   }
 

@@ -52,9 +52,8 @@ public final class OldPasswords {
             .flatMap(login -> login.password().stream())
             .collect(Collectors.groupingBy(PasswordHash::salt, Collectors.counting()));
     return salts.stream()
-        .map(
-            salt ->
-                new PasswordUse(connections.getOrDefault(salt, 0L), idleSeconds(salt), List.of()))
+        .map(salt ->
+            new PasswordUse(connections.getOrDefault(salt, 0L), idleSeconds(salt), List.of()))
         .toList();
   }
 

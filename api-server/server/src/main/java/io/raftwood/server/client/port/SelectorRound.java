@@ -30,11 +30,10 @@ final class SelectorRound implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    thread.execute(
-        () -> {
-          waiting.add(task);
-          emptyPipe.resumeWrites();
-        });
+    thread.execute(() -> {
+      waiting.add(task);
+      emptyPipe.resumeWrites();
+    });
   }
 
   private void selected() {

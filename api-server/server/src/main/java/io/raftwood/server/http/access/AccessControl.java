@@ -220,13 +220,12 @@ public final class AccessControl {
   private static CompletableFuture<Reply> verdict(
       Access needed, Optional<UserRecord> user, Users now) {
     Optional<String> missing =
-        user.flatMap(
-            known ->
-                needed
-                    .role()
-                    .filter(role -> !known.may(role))
-                    .map(Role::token)
-                    .or(() -> missingDatabase(needed.databases(), known.databases())));
+        user.flatMap(known ->
+            needed
+                .role()
+                .filter(role -> !known.may(role))
+                .map(Role::token)
+                .or(() -> missingDatabase(needed.databases(), known.databases())));
     if (user.isPresent() && missing.isEmpty()) {
       return ADMITTED;
     }

@@ -122,13 +122,12 @@ final class AdminJobs {
 
   private void expireLater(Job job) {
     CompletableFuture.delayedExecutor(IDLE_MAX.toMillis() / 4, TimeUnit.MILLISECONDS)
-        .execute(
-            () -> {
-              expire();
-              if (!job.progress.isCancelled()) {
-                expireLater(job);
-              }
-            });
+        .execute(() -> {
+          expire();
+          if (!job.progress.isCancelled()) {
+            expireLater(job);
+          }
+        });
   }
 
   private synchronized void expire() {

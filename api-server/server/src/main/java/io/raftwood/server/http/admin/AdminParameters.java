@@ -32,12 +32,10 @@ final class AdminParameters {
     return call.query()
         .first(name)
         .filter(raw -> !raw.isEmpty())
-        .map(
-            raw ->
-                PercentCode.decode(raw)
-                    .orElseThrow(
-                        () -> new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name))
-                    .toUtf8());
+        .map(raw ->
+            PercentCode.decode(raw)
+                .orElseThrow(() -> new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name))
+                .toUtf8());
   }
 
   /** {@code true} or {@code false}, which is the default. */

@@ -115,9 +115,8 @@ public final class BackupHandler {
                       .map(group -> views.begin(backup, group, deadline, reads.executor()))
                       .map(view -> view.thenAccept(opened::add))
                       .toArray(CompletableFuture<?>[]::new))
-              .handle(
-                  (all, leftOut) ->
-                      compactJson(opened.stream().map(BackupHandler::described).toList()));
+              .handle((all, leftOut) ->
+                  compactJson(opened.stream().map(BackupHandler::described).toList()));
         });
   }
 

@@ -116,12 +116,10 @@ public record DatabasesHandler(ClusterAdmin admin) {
     Deadline deadline = call.deadline();
     return planned
         .thenCompose(pins -> new SlotRules(admin).begin(pins, force, deadline))
-        .thenCompose(
-            refusal ->
-                refusal.isPresent()
-                    ? CompletableFuture.completedFuture(
-                        Reply.of(Outcome.CHANGE_REFUSED, refusal.get()))
-                    : status());
+        .thenCompose(refusal ->
+            refusal.isPresent()
+                ? CompletableFuture.completedFuture(Reply.of(Outcome.CHANGE_REFUSED, refusal.get()))
+                : status());
   }
 
   private CompletableFuture<Reply> status() {
@@ -136,12 +134,11 @@ public record DatabasesHandler(ClusterAdmin admin) {
     return AdminHandler.json(
         new DatabasesResponse(
             IntStream.range(0, KvLimits.DATABASES)
-                .filter(
-                    database ->
-                        database == 0
-                            || limits.get(database).isSet()
-                            || !census.of(database).isEmpty()
-                            || census.homeOf(database).isPresent())
+                .filter(database ->
+                    database == 0
+                        || limits.get(database).isSet()
+                        || !census.of(database).isEmpty()
+                        || census.homeOf(database).isPresent())
                 .mapToObj(database -> listed(census, database, limits.get(database)))
                 .toList(),
             census.unavailable(),

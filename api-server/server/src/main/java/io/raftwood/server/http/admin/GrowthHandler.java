@@ -74,13 +74,12 @@ public final class GrowthHandler {
 
   /** Maps a rejected plan or an invalid table to {@code outcome}. */
   static CompletableFuture<Reply> orRefusal(CompletableFuture<Reply> reply, Outcome outcome) {
-    return reply.exceptionallyCompose(
-        failure -> {
-          Throwable cause = failure.getCause();
-          return cause instanceof PlanRefusedException || cause instanceof InvalidTableException
-              ? CompletableFuture.completedFuture(Reply.of(outcome, cause.getMessage()))
-              : reply;
-        });
+    return reply.exceptionallyCompose(failure -> {
+      Throwable cause = failure.getCause();
+      return cause instanceof PlanRefusedException || cause instanceof InvalidTableException
+          ? CompletableFuture.completedFuture(Reply.of(outcome, cause.getMessage()))
+          : reply;
+    });
   }
 
   /** An empty value is refused: a split cannot be undone. */

@@ -84,11 +84,10 @@ public final class RestoreHandler {
         () ->
             restores
                 .begin(id, revision, clock, options(call))
-                .thenCompose(
-                    begun ->
-                        begun.status() == RestoreResult.Status.DONE
-                            ? adopt(rule, id, call)
-                            : CompletableFuture.completedFuture(reply(begun))));
+                .thenCompose(begun ->
+                    begun.status() == RestoreResult.Status.DONE
+                        ? adopt(rule, id, call)
+                        : CompletableFuture.completedFuture(reply(begun))));
   }
 
   private static Map<Integer, Integer> pins(ApiExchange call) {
@@ -112,14 +111,13 @@ public final class RestoreHandler {
   private CompletableFuture<Reply> adopt(SlotRule rule, Bytes id, ApiExchange call) {
     return admin
         .setSlotRule(rule, call.deadline())
-        .thenCompose(
-            refusal ->
-                refusal.isPresent()
-                    ? restores
-                        .end(id, options(call))
-                        .thenApply(ended -> Reply.of(Outcome.CHANGE_REFUSED, refusal.get()))
-                    : CompletableFuture.completedFuture(
-                        reply(RestoreResult.of(RestoreResult.Status.DONE))));
+        .thenCompose(refusal ->
+            refusal.isPresent()
+                ? restores
+                    .end(id, options(call))
+                    .thenApply(ended -> Reply.of(Outcome.CHANGE_REFUSED, refusal.get()))
+                : CompletableFuture.completedFuture(
+                    reply(RestoreResult.of(RestoreResult.Status.DONE))));
   }
 
   private void put(ApiExchange call) {

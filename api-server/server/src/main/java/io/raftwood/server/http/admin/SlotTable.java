@@ -155,11 +155,10 @@ record SlotTable(List<Item> items) {
   List<String> hosts() {
     List<String> hosts = new ArrayList<>();
     Stream.concat(items.stream().map(Item::range), effective().stream())
-        .forEach(
-            range -> {
-              hosts.add(range.first());
-              hosts.add(range.second());
-            });
+        .forEach(range -> {
+          hosts.add(range.first());
+          hosts.add(range.second());
+        });
     return hosts.stream().distinct().toList();
   }
 }

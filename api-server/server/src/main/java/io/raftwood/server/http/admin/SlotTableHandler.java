@@ -127,11 +127,10 @@ public final class SlotTableHandler {
       ApiExchange call, long id, Supplier<CompletableFuture<Reply>> then) {
     return admin
         .propose(new PlacementCommand.RedeemTableId(id, List.of(), 0), call.deadline())
-        .thenCompose(
-            result ->
-                result instanceof ClusterResult.Accepted
-                    ? then.get()
-                    : CompletableFuture.completedFuture(refusal(result)));
+        .thenCompose(result ->
+            result instanceof ClusterResult.Accepted
+                ? then.get()
+                : CompletableFuture.completedFuture(refusal(result)));
   }
 
   private CompletableFuture<Reply> grow(ApiExchange call, SlotTable table) {

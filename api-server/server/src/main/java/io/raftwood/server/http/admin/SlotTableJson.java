@@ -58,10 +58,9 @@ final class SlotTableJson {
     }
     if (whole instanceof Map) {
       inexact(text)
-          .ifPresent(
-              why -> {
-                throw new InvalidTableException(why);
-              });
+          .ifPresent(why -> {
+            throw new InvalidTableException(why);
+          });
     }
     return whole;
   }

@@ -62,10 +62,9 @@ final class SlotTableMap {
   List<Target> targets(SlotTable table) {
     table
         .check()
-        .ifPresent(
-            rule -> {
-              throw new InvalidTableException(rule);
-            });
+        .ifPresent(rule -> {
+          throw new InvalidTableException(rule);
+        });
     for (String host : table.hosts()) {
       node(host);
     }

@@ -124,11 +124,10 @@ public final class UserHandler {
     }
     call.respondWhen(
         work.submit(() -> hash(name, rule, password))
-            .thenCompose(
-                hash ->
-                    admin.propose(
-                        new UsersCommand.PutUser(rule, name, roles, hash, databases, channels),
-                        call.deadline())),
+            .thenCompose(hash ->
+                admin.propose(
+                    new UsersCommand.PutUser(rule, name, roles, hash, databases, channels),
+                    call.deadline())),
         UserHandler::reply);
   }
 

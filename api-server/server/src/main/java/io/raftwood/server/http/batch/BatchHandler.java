@@ -105,16 +105,15 @@ public final class BatchHandler {
             .toList();
     BatchResponses responses = new BatchResponses(table, metrics, form.responses());
     admitted(call, lines)
-        .whenComplete(
-            (refusals, failure) -> {
-              if (failure != null) {
-                call.executor().execute(() -> call.respond(ErrorMapper.reply(failure)));
-              } else if (atomic) {
-                new AtomicBatch(call, lines, responses).run(bundles.get(), refusals);
-              } else {
-                new BatchRun(call, lines, responses, crowded).run(bundles, refusals);
-              }
-            });
+        .whenComplete((refusals, failure) -> {
+          if (failure != null) {
+            call.executor().execute(() -> call.respond(ErrorMapper.reply(failure)));
+          } else if (atomic) {
+            new AtomicBatch(call, lines, responses).run(bundles.get(), refusals);
+          } else {
+            new BatchRun(call, lines, responses, crowded).run(bundles, refusals);
+          }
+        });
   }
 
   private static boolean atomic(RawQuery query) {

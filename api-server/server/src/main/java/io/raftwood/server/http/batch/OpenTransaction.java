@@ -108,17 +108,16 @@ final class OpenTransaction {
     transactions.countTogether("/txn", parts.parts().stream().map(Part::owner).toList());
     CompletableFuture<Replicated<TransactionResult>> sent =
         transactions.execute(this::owner, transaction, options);
-    return sent.exceptionallyCompose(
-        failure -> {
-          Optional<String> parted = apart();
-          if (parted.isEmpty()
-              || options.idempotencyKey().isEmpty() && !SlotsMovedException.isCauseOf(failure)) {
-            return sent;
-          }
-          return recall(transactions, options)
-              .exceptionallyCompose(unanswered -> sent.thenApply(Optional::of))
-              .thenApply(known -> orRefuse(known, parted.get()));
-        });
+    return sent.exceptionallyCompose(failure -> {
+      Optional<String> parted = apart();
+      if (parted.isEmpty()
+          || options.idempotencyKey().isEmpty() && !SlotsMovedException.isCauseOf(failure)) {
+        return sent;
+      }
+      return recall(transactions, options)
+          .exceptionallyCompose(unanswered -> sent.thenApply(Optional::of))
+          .thenApply(known -> orRefuse(known, parted.get()));
+    });
   }
 
   private static <T> T orRefuse(Optional<T> known, String why) {
@@ -139,13 +138,12 @@ final class OpenTransaction {
     Transaction probe = new Transaction(List.of(), Collections.nCopies(length, PROBE), List.of());
     return transactions
         .execute(parts.parts().get(0).owner(), probe, options)
-        .thenApply(
-            ended ->
-                ended.value() instanceof TransactionResult.Done done
-                        && done.unmet() == 0
-                        && done.results().size() == length
-                    ? Optional.empty()
-                    : Optional.of(ended));
+        .thenApply(ended ->
+            ended.value() instanceof TransactionResult.Done done
+                    && done.unmet() == 0
+                    && done.results().size() == length
+                ? Optional.empty()
+                : Optional.of(ended));
   }
 
   /** The group of all lines; empty while any line's group is unknown. */

@@ -81,16 +81,15 @@ public final class TransactionHandler {
     Optional<Bytes> key = IdempotencyKey.of(call);
     OpenTransaction open = new OpenTransaction(call, lines, form.responses(), table, metrics);
     BatchHandler.admitted(call, lines.stream().map(TransactionLine::call).toList())
-        .whenComplete(
-            (refusals, failure) -> {
-              if (failure != null) {
-                call.executor().execute(() -> call.respond(ErrorMapper.reply(failure)));
-              } else {
-                refusals.values().stream()
-                    .findFirst()
-                    .ifPresentOrElse(call::respond, () -> open.run(transactions, key));
-              }
-            });
+        .whenComplete((refusals, failure) -> {
+          if (failure != null) {
+            call.executor().execute(() -> call.respond(ErrorMapper.reply(failure)));
+          } else {
+            refusals.values().stream()
+                .findFirst()
+                .ifPresentOrElse(call::respond, () -> open.run(transactions, key));
+          }
+        });
   }
 
   private static boolean reads(TransactionLine line) {

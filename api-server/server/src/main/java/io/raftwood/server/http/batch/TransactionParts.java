@@ -54,12 +54,11 @@ final class TransactionParts implements Bundle {
 
   /** Drops the payloads, so that they can be freed once the transaction has been encoded. */
   void dropPayloads() {
-    parts.replaceAll(
-        part ->
-            new Part(
-                part.owner(),
-                new Step(part.step().writes(), part.step().family(), Bytes.EMPTY),
-                part.response()));
+    parts.replaceAll(part ->
+        new Part(
+            part.owner(),
+            new Step(part.step().writes(), part.step().family(), Bytes.EMPTY),
+            part.response()));
   }
 
   @Override

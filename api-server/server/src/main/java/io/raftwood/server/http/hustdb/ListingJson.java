@@ -57,9 +57,8 @@ final class ListingJson {
     int valueBytes =
         record
             .value()
-            .map(
-                value ->
-                    VALUE.length() + (isPlain(record) ? value.length() : Base64Text.length(value)))
+            .map(value ->
+                VALUE.length() + (isPlain(record) ? value.length() : Base64Text.length(value)))
             .orElse(0);
     return KEY.length() + Base64Text.length(record.id().name()) + valueBytes;
   }

@@ -96,22 +96,20 @@ public final class RangeHandler {
   private CompletableFuture<Reply> page(
       CursorText cursors, ClusterRangeScan.Request request, RequestOptions options) {
     return ClusterRangeScan.page(groups, request, options)
-        .thenApply(
-            page -> {
-              String next = cursors.json(page.value().last().map(last -> new ScanCursor(0, last)));
-              Bytes json = RangeJson.page(page.value().records(), request.folders(), next);
-              return Reply.body(Outcome.OK, json, JSON_TYPE).freshAs(page, options.consistency());
-            });
+        .thenApply(page -> {
+          String next = cursors.json(page.value().last().map(last -> new ScanCursor(0, last)));
+          Bytes json = RangeJson.page(page.value().records(), request.folders(), next);
+          return Reply.body(Outcome.OK, json, JSON_TYPE).freshAs(page, options.consistency());
+        });
   }
 
   private CompletableFuture<Reply> count(Asked asked, RequestOptions options) {
     return ClusterCount.count(groups, asked.table(), asked.names(), asked.from(), options)
-        .thenApply(
-            part -> {
-              String next = asked.cursors().json(part.value().next());
-              Bytes json = RangeJson.count(part.value().count(), next);
-              return Reply.body(Outcome.OK, json, JSON_TYPE).freshAs(part, options.consistency());
-            });
+        .thenApply(part -> {
+          String next = asked.cursors().json(part.value().next());
+          Bytes json = RangeJson.count(part.value().count(), next);
+          return Reply.body(Outcome.OK, json, JSON_TYPE).freshAs(part, options.consistency());
+        });
   }
 
   private Asked asked(RawQuery query, boolean counts) {
@@ -138,9 +136,8 @@ public final class RangeHandler {
   private Optional<Folders> folders(RawQuery query) {
     return parameters
         .decoded(query, "separator", Folders.SEPARATOR_BYTES_MAX)
-        .map(
-            separator ->
-                new Folders(name(query, "prefix").map(Bytes::length).orElse(0), separator));
+        .map(separator ->
+            new Folders(name(query, "prefix").map(Bytes::length).orElse(0), separator));
   }
 
   private Bytes table(RawQuery query) {

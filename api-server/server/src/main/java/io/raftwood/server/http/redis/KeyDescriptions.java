@@ -84,12 +84,11 @@ final class KeyDescriptions {
 
   private CompletableFuture<Void> addWithSizes(List<Key> keys) {
     return readAll(keys.stream().map(this::size).toList())
-        .thenAccept(
-            sizes -> {
-              for (int i = 0; i < keys.size(); i++) {
-                described.add(json(keys.get(i), number(sizes.get(i))));
-              }
-            });
+        .thenAccept(sizes -> {
+          for (int i = 0; i < keys.size(); i++) {
+            described.add(json(keys.get(i), number(sizes.get(i))));
+          }
+        });
   }
 
   private RedisCommand size(Key key) {

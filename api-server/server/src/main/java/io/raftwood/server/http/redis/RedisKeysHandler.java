@@ -134,12 +134,8 @@ public final class RedisKeysHandler {
             ? new KeyDescriptions(store, bundles, options(call), database).of(names)
             : CompletableFuture.completedFuture(
                 names.stream().map(name -> new JsonWriter().base64("key", name)).toList());
-    return keys.thenApply(
-        all ->
-            reply(
-                new JsonWriter()
-                    .put("keys", all)
-                    .put("cursor", cursor.equals("0") ? null : cursor)));
+    return keys.thenApply(all ->
+        reply(new JsonWriter().put("keys", all).put("cursor", cursor.equals("0") ? null : cursor)));
   }
 
   private void describe(ApiExchange call) {

@@ -82,20 +82,17 @@ public final class SizeScans {
       throw new OverloadedException("timed out behind other scans");
     }
     SizeScan scan = poll(job, start);
-    return StepLoop.run(
-            () ->
-                scan.step(options)
-                    .thenApply(
-                        stepped ->
-                            !scan.isDone() && nanoClock.getAsLong() - start < TURN.toNanos()))
-        .whenComplete(
-            (ended, failure) -> {
-              if (scan.isDone()) {
-                drop(job, start);
-              } else {
-                afterNanos.apply(IDLE_MAX.toNanos()).execute(() -> drop(job, start));
-              }
-            })
+    return StepLoop.run(() ->
+            scan.step(options)
+                .thenApply(
+                    stepped -> !scan.isDone() && nanoClock.getAsLong() - start < TURN.toNanos()))
+        .whenComplete((ended, failure) -> {
+          if (scan.isDone()) {
+            drop(job, start);
+          } else {
+            afterNanos.apply(IDLE_MAX.toNanos()).execute(() -> drop(job, start));
+          }
+        })
         .thenApply(ended -> scan);
   }
 

@@ -124,10 +124,8 @@ public final class TopHandler {
             scan.unmeasured(),
             table.isPruned(),
             table.largestFolders().stream()
-                .map(
-                    row ->
-                        new KeySizesResponse.Prefix(
-                            subject(row.subject()), row.bytes(), row.keys()))
+                .map(row ->
+                    new KeySizesResponse.Prefix(subject(row.subject()), row.bytes(), row.keys()))
                 .toList(),
             table.largestKeys().stream()
                 .map(row -> new KeySizesResponse.Key(subject(row.subject()), row.bytes()))

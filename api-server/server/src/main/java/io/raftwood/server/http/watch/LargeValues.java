@@ -68,12 +68,10 @@ final class LargeValues {
       return unlessChanged(group, from, split, change, () -> read(child.get(), split, change));
     }
     return feed.query(group, query(change))
-        .thenCompose(
-            found ->
-                found.place().compareTo(from) < 0 || found.slotEpoch() > map.slotEpoch()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : unlessChanged(
-                        group, from, found.place(), change, () -> filled(change, found)));
+        .thenCompose(found ->
+            found.place().compareTo(from) < 0 || found.slotEpoch() > map.slotEpoch()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : unlessChanged(group, from, found.place(), change, () -> filled(change, found)));
   }
 
   /**
@@ -87,15 +85,12 @@ final class LargeValues {
       Change change,
       Supplier<CompletableFuture<Optional<Change>>> withValue) {
     return feed.hasChanged(group, same(change), from, until)
-        .handle(
-            (changed, failure) -> {
-              if (failure != null) {
-                return CompletableFuture.completedFuture(Optional.<Change>empty());
-              }
-              return changed
-                  ? CompletableFuture.completedFuture(Optional.of(change))
-                  : withValue.get();
-            })
+        .handle((changed, failure) -> {
+          if (failure != null) {
+            return CompletableFuture.completedFuture(Optional.<Change>empty());
+          }
+          return changed ? CompletableFuture.completedFuture(Optional.of(change)) : withValue.get();
+        })
         .thenCompose(next -> next);
   }
 

@@ -77,10 +77,9 @@ record Lineage(WatchedGroups map, List<String> wanted) {
   /** Whether earlier changes of the keys of {@code group} may still be unread in an ancestor. */
   boolean awaitsParent(WatchCursor cursor, String group) {
     return map.originOf(group)
-        .filter(
-            origin ->
-                cursor.in(origin.parent()).orElse(origin.place()).compareTo(origin.place()) < 0
-                    || awaitsParent(cursor, origin.parent()))
+        .filter(origin ->
+            cursor.in(origin.parent()).orElse(origin.place()).compareTo(origin.place()) < 0
+                || awaitsParent(cursor, origin.parent()))
         .isPresent();
   }
 

@@ -124,14 +124,13 @@ final class QuorumProbes {
     /** Waits for the local replica to reach {@code place}: another one may have served the read. */
     private CompletableFuture<Boolean> reach(ChangePosition place, long deadlineNanos) {
       return feed.end(group)
-          .thenCompose(
-              end -> {
-                boolean reached = end.compareTo(place) >= 0;
-                return reached || System.nanoTime() - deadlineNanos > 0
-                    ? CompletableFuture.completedFuture(reached)
-                    : CompletableFuture.supplyAsync(() -> place, SOON)
-                        .thenCompose(same -> reach(same, deadlineNanos));
-              });
+          .thenCompose(end -> {
+            boolean reached = end.compareTo(place) >= 0;
+            return reached || System.nanoTime() - deadlineNanos > 0
+                ? CompletableFuture.completedFuture(reached)
+                : CompletableFuture.supplyAsync(() -> place, SOON)
+                    .thenCompose(same -> reach(same, deadlineNanos));
+          });
     }
 
     private void ended(boolean confirmed) {

@@ -123,23 +123,22 @@ final class StatePages {
             : NameRange.ALL.behind(from.name(), false).intersect(names());
     KvQuery query = new KvQuery.Range(kind, from.table(), rest, false, limit, withValues);
     return ask(from, query)
-        .thenApply(
-            found -> {
-              if (!(found.value() instanceof KvResult.Range range)) {
-                // The table was dropped and made anew with another kind: look again.
-                return new Page(List.of(), Optional.of(from), Optional.of(found.place()));
-              }
-              Optional<InitialStateCursor> next =
-                  range.last().isPresent()
-                      ? range.last().map(from::behind)
-                      : kind.inTable() ? Optional.of(from.behindTable()) : from.nextPart();
-              return new Page(
-                  range.records().stream()
-                      .map(record -> put(kind(kind), from.table(), record, found.place()))
-                      .toList(),
-                  next,
-                  Optional.of(found.place()));
-            });
+        .thenApply(found -> {
+          if (!(found.value() instanceof KvResult.Range range)) {
+            // The table was dropped and made anew with another kind: look again.
+            return new Page(List.of(), Optional.of(from), Optional.of(found.place()));
+          }
+          Optional<InitialStateCursor> next =
+              range.last().isPresent()
+                  ? range.last().map(from::behind)
+                  : kind.inTable() ? Optional.of(from.behindTable()) : from.nextPart();
+          return new Page(
+              range.records().stream()
+                  .map(record -> put(kind(kind), from.table(), record, found.place()))
+                  .toList(),
+              next,
+              Optional.of(found.place()));
+        });
   }
 
   private NameRange names() {
@@ -178,13 +177,12 @@ final class StatePages {
           : nothing(Optional.empty());
     }
     return askTrees(from, new TreeQuery.ListTrees(from.table(), 1))
-        .thenCompose(
-            found -> {
-              List<TreeId> trees = ((TreeResult.Trees) found.value()).trees();
-              return trees.isEmpty()
-                  ? empty(Optional.empty(), found.place())
-                  : empty(Optional.of(from.in(trees.get(0).name())), found.place());
-            });
+        .thenCompose(found -> {
+          List<TreeId> trees = ((TreeResult.Trees) found.value()).trees();
+          return trees.isEmpty()
+              ? empty(Optional.empty(), found.place())
+              : empty(Optional.of(from.in(trees.get(0).name())), found.place());
+        });
   }
 
   private CompletableFuture<Page> entries(InitialStateCursor from, int limit) {
@@ -192,26 +190,22 @@ final class StatePages {
     TreeQuery query =
         new TreeQuery.Range(new TreeId(from.table()), start, Bytes.EMPTY, limit, false);
     return askTrees(from, query)
-        .thenApply(
-            found -> {
-              if (!(found.value() instanceof TreeResult.Page page)) {
-                return new Page(
-                    List.of(), Optional.of(from.behindTable()), Optional.of(found.place()));
-              }
-              List<TreeEntry> entries = page.entries();
-              boolean more =
-                  page.more() && !isBehind(entries.get(entries.size() - 1).key(), filter.name());
-              return new Page(
-                  entries.stream()
-                      .filter(entry -> filter.takes(ChangeKind.TREE, from.table(), entry.key()))
-                      .map(entry -> put(from.table(), entry, found.place()))
-                      .toList(),
-                  Optional.of(
-                      more
-                          ? from.behind(entries.get(entries.size() - 1).key())
-                          : from.behindTable()),
-                  Optional.of(found.place()));
-            });
+        .thenApply(found -> {
+          if (!(found.value() instanceof TreeResult.Page page)) {
+            return new Page(List.of(), Optional.of(from.behindTable()), Optional.of(found.place()));
+          }
+          List<TreeEntry> entries = page.entries();
+          boolean more =
+              page.more() && !isBehind(entries.get(entries.size() - 1).key(), filter.name());
+          return new Page(
+              entries.stream()
+                  .filter(entry -> filter.takes(ChangeKind.TREE, from.table(), entry.key()))
+                  .map(entry -> put(from.table(), entry, found.place()))
+                  .toList(),
+              Optional.of(
+                  more ? from.behind(entries.get(entries.size() - 1).key()) : from.behindTable()),
+              Optional.of(found.place()));
+        });
   }
 
   /** A key shortly before {@code name}: the start of a tree range is exclusive. */

@@ -82,11 +82,10 @@ final class Watch implements LongRequestListener {
 
   private void wake() {
     call.executor()
-        .execute(
-            () -> {
-              woken = true;
-              pump();
-            });
+        .execute(() -> {
+          woken = true;
+          pump();
+        });
   }
 
   private void pump() {

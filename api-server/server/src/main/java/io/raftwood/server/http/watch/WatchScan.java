@@ -257,14 +257,13 @@ final class WatchScan implements AutoCloseable {
     }
     return newest
         .apply(group)
-        .thenApply(
-            end -> {
-              // After a split, the position would say nothing about the child.
-              if (cursor.slotEpoch() == slotEpoch()) {
-                cursor = cursor.with(group, end);
-              }
-              return new Step(List.of(), Rest.MORE);
-            });
+        .thenApply(end -> {
+          // After a split, the position would say nothing about the child.
+          if (cursor.slotEpoch() == slotEpoch()) {
+            cursor = cursor.with(group, end);
+          }
+          return new Step(List.of(), Rest.MORE);
+        });
   }
 
   private CompletableFuture<Step> changes(String group) {
@@ -272,11 +271,10 @@ final class WatchScan implements AutoCloseable {
     return watcher
         .read(group, from, STEP_BYTES)
         .thenCompose(read -> take(group, read))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof OverloadedException
-                    ? crowded()
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof OverloadedException
+                ? crowded()
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static ChangeRead.Page complete(ChangeRead read) {
@@ -372,21 +370,19 @@ final class WatchScan implements AutoCloseable {
     }
     return values
         .read(group, sent.change())
-        .thenCompose(
-            filled ->
-                filled.isEmpty()
-                    ? step(Rest.SOON)
-                    : sendFirst(group, List.of(new Sent(filled.get(), sent.cursor())), 1));
+        .thenCompose(filled ->
+            filled.isEmpty()
+                ? step(Rest.SOON)
+                : sendFirst(group, List.of(new Sent(filled.get(), sent.cursor())), 1));
   }
 
   private CompletableFuture<Step> readPage(InitialStateCursor from) {
     return page.read(cursor)
-        .thenCompose(
-            kept -> {
-              // Changes up to the page's position come first.
-              ended.remove(from.group());
-              return step(kept ? Rest.MORE : Rest.CROWDED);
-            });
+        .thenCompose(kept -> {
+          // Changes up to the page's position come first.
+          ended.remove(from.group());
+          return step(kept ? Rest.MORE : Rest.CROWDED);
+        });
   }
 
   /** Sends the page once all changes before its position were sent; retries if this node lags. */

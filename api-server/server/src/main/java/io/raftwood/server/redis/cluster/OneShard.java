@@ -116,15 +116,14 @@ record OneShard(Topology topology, boolean encrypted) {
 
   private static void write(Map<String, Object> fields, ReplyWriter out) {
     out.map(fields.size());
-    fields.forEach(
-        (name, value) -> {
-          out.bulk(name);
-          if (value instanceof Integer number) {
-            out.number(number);
-          } else {
-            out.bulk(value.toString());
-          }
-        });
+    fields.forEach((name, value) -> {
+      out.bulk(name);
+      if (value instanceof Integer number) {
+        out.number(number);
+      } else {
+        out.bulk(value.toString());
+      }
+    });
   }
 
   String nodes() {

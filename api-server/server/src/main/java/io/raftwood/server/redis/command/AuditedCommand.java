@@ -79,14 +79,13 @@ public final class AuditedCommand {
     AuditedCommand audited = new AuditedCommand(log, session, name);
     return store
         .apply(options.withFlushes(audited::reported))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                audited.replied(command, done.value());
-              } else {
-                audited.failed(command, Futures.cause(failure));
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            audited.replied(command, done.value());
+          } else {
+            audited.failed(command, Futures.cause(failure));
+          }
+        });
   }
 
   /** Logs {@code call} if it is audited; its connection has refused it with {@code error}. */

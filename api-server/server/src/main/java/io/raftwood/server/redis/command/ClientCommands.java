@@ -154,10 +154,8 @@ public final class ClientCommands {
     long[] ids =
         options.stream()
             .skip(1)
-            .mapToLong(
-                id ->
-                    RedisNumbers.whole(id)
-                        .orElseThrow(() -> LocalCommand.refused("Invalid client ID")))
+            .mapToLong(id ->
+                RedisNumbers.whole(id).orElseThrow(() -> LocalCommand.refused("Invalid client ID")))
             .sorted()
             .toArray();
     return each -> Arrays.binarySearch(ids, each.id()) >= 0;

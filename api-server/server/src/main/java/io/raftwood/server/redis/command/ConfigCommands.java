@@ -70,11 +70,10 @@ record ConfigCommands(NodeView node) {
         .removeIf(name -> patterns.stream().noneMatch(each -> each.matches(Bytes.utf8(name))));
     return out -> {
       out.map(found.size());
-      found.forEach(
-          (name, value) -> {
-            out.bulk(name);
-            out.bulk(value);
-          });
+      found.forEach((name, value) -> {
+        out.bulk(name);
+        out.bulk(value);
+      });
     };
   }
 

@@ -50,11 +50,10 @@ final class ProcessUsage {
     List<String> lines = new ArrayList<>(size("used_memory", used));
     lines.addAll(size("used_memory_peak", peakBytes.accumulateAndGet(used, Math::max)));
     lines.addAll(size("used_memory_lua", RedisMachine.scriptBytes()));
-    residentBytes.ifPresent(
-        resident -> {
-          lines.addAll(size("used_memory_rss", resident));
-          lines.add("mem_fragmentation_ratio:" + decimal((double) resident / used));
-        });
+    residentBytes.ifPresent(resident -> {
+      lines.addAll(size("used_memory_rss", resident));
+      lines.add("mem_fragmentation_ratio:" + decimal((double) resident / used));
+    });
     systemBytes.ifPresent(total -> lines.addAll(size("total_system_memory", total)));
     return lines;
   }

@@ -20,9 +20,8 @@ public record PubSubMetrics(PubSub pubSub) {
         .name("raftwood_redis_topics")
         .help("Different channels, patterns and shard channels that have subscribers.")
         .labelNames("kind")
-        .callback(
-            callback ->
-                pubSub.figures().topics().forEach((kind, n) -> callback.call(n, label(kind))))
+        .callback(callback ->
+            pubSub.figures().topics().forEach((kind, n) -> callback.call(n, label(kind))))
         .register(registry);
     GaugeWithCallback.builder()
         .name("raftwood_redis_message_backlog_bytes")

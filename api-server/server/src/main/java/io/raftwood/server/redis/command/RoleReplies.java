@@ -45,12 +45,11 @@ final class RoleReplies {
     List<String> lines = new ArrayList<>();
     lines.add(role.master().isPresent() ? "role:slave" : "role:master");
     role.master()
-        .ifPresent(
-            master -> {
-              lines.add("master_host:" + master.getHostString());
-              lines.add("master_port:" + master.getPort());
-              lines.add("master_link_status:up");
-            });
+        .ifPresent(master -> {
+          lines.add("master_host:" + master.getHostString());
+          lines.add("master_port:" + master.getPort());
+          lines.add("master_link_status:up");
+        });
     lines.add("connected_slaves:" + role.replicas().size());
     for (int i = 0; i < role.replicas().size(); i++) {
       InetSocketAddress replica = role.replicas().get(i);

@@ -93,11 +93,10 @@ public final class SentinelCommands {
     out.map(1 + fields.size());
     out.bulk("name");
     out.bulk(name);
-    fields.forEach(
-        (field, value) -> {
-          out.bulk(field);
-          out.bulk(value);
-        });
+    fields.forEach((field, value) -> {
+      out.bulk(field);
+      out.bulk(value);
+    });
   }
 
   /** Announces this node as the master to a subscriber, if an announcement is due. */

@@ -151,15 +151,14 @@ public final class Statistics {
   /** The section {@code Commandstats}. */
   List<String> commandStats() {
     return byCommand().stream()
-        .map(
-            point ->
-                String.format(
-                    Locale.ROOT,
-                    "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f",
-                    command(point),
-                    point.getCount(),
-                    micros(point.getSum()),
-                    point.getSum() * MICROS_PER_SECOND / point.getCount()))
+        .map(point ->
+            String.format(
+                Locale.ROOT,
+                "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f",
+                command(point),
+                point.getCount(),
+                micros(point.getSum()),
+                point.getSum() * MICROS_PER_SECOND / point.getCount()))
         .toList();
   }
 

@@ -102,15 +102,14 @@ public final class SyncReply {
       audit.accept(false);
     }
     whileWaiting = () -> {};
-    send(
-        out -> {
-          if (failure.isEmpty()) {
-            out.raw(Bytes.wrap(part.toByteArray()));
-          } else if (!begun) {
-            out.error("TRYAGAIN", "no RDB file was made: " + failure.get());
-          }
-          session.end();
-        });
+    send(out -> {
+      if (failure.isEmpty()) {
+        out.raw(Bytes.wrap(part.toByteArray()));
+      } else if (!begun) {
+        out.error("TRYAGAIN", "no RDB file was made: " + failure.get());
+      }
+      session.end();
+    });
   }
 
   private boolean send(RespReply reply) {

@@ -101,12 +101,9 @@ public record TrackingCommands(
         : sessions
             .apply(id)
             .filter(other -> !other.node().sentinel() && other.hasUserOf(session))
-            .orElseThrow(
-                () ->
-                    LocalCommand.refused(
-                        "REDIRECT: this user has no connection with the ID "
-                            + id
-                            + " at this node"));
+            .orElseThrow(() ->
+                LocalCommand.refused(
+                    "REDIRECT: this user has no connection with the ID " + id + " at this node"));
   }
 
   private static RespReply caching(Session session, List<Bytes> arguments) {

@@ -32,12 +32,11 @@ public record TrackingMetrics(TrackingTable table, PrometheusRegistry registry) 
         .name("raftwood_redis_tracking_flushes_total")
         .help("Invalidations of a client's whole cache, by reason.")
         .labelNames("reason")
-        .callback(
-            callback ->
-                table
-                    .figures()
-                    .flushes()
-                    .forEach((why, n) -> callback.call(n, why.name().toLowerCase(Locale.ROOT))))
+        .callback(callback ->
+            table
+                .figures()
+                .flushes()
+                .forEach((why, n) -> callback.call(n, why.name().toLowerCase(Locale.ROOT))))
         .register(registry);
   }
 

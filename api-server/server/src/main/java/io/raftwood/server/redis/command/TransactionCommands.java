@@ -99,11 +99,10 @@ public final class TransactionCommands {
             .toList();
     return caller
         .watch(session, keys)
-        .thenApply(
-            found -> {
-              requireSuccess(found.revisions());
-              return out -> out.reply(watch(transaction, keys, found));
-            });
+        .thenApply(found -> {
+          requireSuccess(found.revisions());
+          return out -> out.reply(watch(transaction, keys, found));
+        });
   }
 
   private RedisReply watch(MultiState transaction, List<Watched> keys, Found found) {

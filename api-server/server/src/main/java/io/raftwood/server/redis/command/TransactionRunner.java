@@ -35,14 +35,13 @@ public record TransactionRunner(
     RedisTransaction read = RedisTransaction.revisions(keys);
     // Only a missing key needs its moment, and that has to be taken before the key is read.
     return ask(session, read)
-        .thenCompose(
-            first ->
-                first instanceof RedisReply.Array all && all.replies().contains(NO_REVISION)
-                    ? missing
-                        .now(keys, options(session))
-                        .thenCompose(
-                            now -> send(session, read).thenApply(again -> new Found(again, now)))
-                    : CompletableFuture.completedFuture(new Found(first, Map.of())));
+        .thenCompose(first ->
+            first instanceof RedisReply.Array all && all.replies().contains(NO_REVISION)
+                ? missing
+                    .now(keys, options(session))
+                    .thenCompose(
+                        now -> send(session, read).thenApply(again -> new Found(again, now)))
+                : CompletableFuture.completedFuture(new Found(first, Map.of())));
   }
 
   /** The result of {@link #watch}; {@code moments} may be empty if all keys exist. */
@@ -56,11 +55,8 @@ public record TransactionRunner(
     }
     return missing
         .mayHaveExisted(watches, options(session))
-        .thenCompose(
-            existed ->
-                existed
-                    ? CompletableFuture.completedFuture(RedisReply.NO_ARRAY)
-                    : ask(session, calls));
+        .thenCompose(existed ->
+            existed ? CompletableFuture.completedFuture(RedisReply.NO_ARRAY) : ask(session, calls));
   }
 
   private RequestOptions options(Session session) {

@@ -58,13 +58,12 @@ public record WaitCommand(NodeView node, boolean synced, Replicas replicas)
       throw LocalCommand.refused("value is out of range, must be positive");
     }
     return count(session, arguments.subList(1, arguments.size()))
-        .thenApply(
-            count ->
-                out -> {
-                  out.array(2);
-                  out.number(1);
-                  out.number(count);
-                });
+        .thenApply(count ->
+            out -> {
+              out.array(2);
+              out.number(1);
+              out.number(count);
+            });
   }
 
   private CompletableFuture<Integer> count(Session session, List<Bytes> arguments) {

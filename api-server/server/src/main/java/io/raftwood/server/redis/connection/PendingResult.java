@@ -38,14 +38,13 @@ final class PendingResult {
       return;
     }
     Thread owner = Thread.currentThread();
-    future.whenComplete(
-        (value, failure) -> {
-          if (Thread.currentThread().equals(owner) && pending) {
-            finish(then);
-          } else {
-            ioThread.execute(() -> finish(then));
-          }
-        });
+    future.whenComplete((value, failure) -> {
+      if (Thread.currentThread().equals(owner) && pending) {
+        finish(then);
+      } else {
+        ioThread.execute(() -> finish(then));
+      }
+    });
     // Set last: a future that completed in between must not resume the caller reentrantly.
     pending = true;
   }

@@ -179,9 +179,8 @@ final class PipelinedTransactions {
     sender.sendLocal(
         List.of(waiting.take()),
         sent.reply()
-            .thenApply(
-                done ->
-                    TransactionCommands.replyToExec(
-                        context.metrics().statistics(), session, calls, done.value())));
+            .thenApply(done ->
+                TransactionCommands.replyToExec(
+                    context.metrics().statistics(), session, calls, done.value())));
   }
 }

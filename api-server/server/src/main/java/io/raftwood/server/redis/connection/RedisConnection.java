@@ -80,11 +80,10 @@ public final class RedisConnection implements ClientConnection {
 
   /** Starts to read. */
   public void start() {
-    calls.readInputBy(
-        () -> {
-          socket.raw().fairTurn().run();
-          read(false);
-        });
+    calls.readInputBy(() -> {
+      socket.raw().fairTurn().run();
+      read(false);
+    });
     calls
         .blocking()
         .noticeClosingBy(() -> socket.hasInputEnded() || socket.isClosed(), this::readToEnd);

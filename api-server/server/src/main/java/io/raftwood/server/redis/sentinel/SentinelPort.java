@@ -170,11 +170,10 @@ public record SentinelPort(MasterElection election, String name) {
       fields.put("slave-priority", 100);
     }
     out.map(fields.size());
-    fields.forEach(
-        (field, value) -> {
-          out.bulk(field);
-          out.bulk(value.toString());
-        });
+    fields.forEach((field, value) -> {
+      out.bulk(field);
+      out.bulk(value.toString());
+    });
   }
 
   private void role(ReplyWriter out) {

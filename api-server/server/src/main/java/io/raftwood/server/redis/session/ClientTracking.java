@@ -121,11 +121,10 @@ public final class ClientTracking {
   }
 
   public void turnOff() {
-    own.ifPresent(
-        registration -> {
-          registration.node.table().close(registration.tracker);
-          registration.detach();
-        });
+    own.ifPresent(registration -> {
+      registration.node.table().close(registration.tracker);
+      registration.detach();
+    });
     own = Optional.empty();
     marked = false;
     inFlight = false;

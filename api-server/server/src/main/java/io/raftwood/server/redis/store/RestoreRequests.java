@@ -103,11 +103,10 @@ record RestoreRequests(RedisStore store, LongReads threads, ByteBudget memory) {
                 CompletableFuture.completedFuture(
                     decoded(command, bytes -> held.add(COPIES * bytes))))
         .thenComposeAsync(decoded -> store.execute(decoded, options), options.executor())
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof RedisSyntaxException e
-                    ? refusal(e)
-                    : CompletableFuture.failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof RedisSyntaxException e
+                ? refusal(e)
+                : CompletableFuture.failedFuture(failure))
         .whenComplete((reply, failure) -> held.close());
   }
 

@@ -37,11 +37,10 @@ record ScriptRequests(RedisStore store, NodeScripts scripts) {
     if (transaction.calls().stream().noneMatch(ScriptRequests::prepares)) {
       return reply;
     }
-    return reply.thenCompose(
-        done ->
-            done.value() instanceof RedisReply.Error error && error.code().equals("CROSSSLOT")
-                ? inParts(transaction, options)
-                : CompletableFuture.completedFuture(done));
+    return reply.thenCompose(done ->
+        done.value() instanceof RedisReply.Error error && error.code().equals("CROSSSLOT")
+            ? inParts(transaction, options)
+            : CompletableFuture.completedFuture(done));
   }
 
   /**
@@ -62,16 +61,14 @@ record ScriptRequests(RedisStore store, NodeScripts scripts) {
         others.add(call);
       }
     }
-    return last.thenCompose(
-            ignored ->
-                others.isEmpty() && transaction.watched().isEmpty()
-                    ? CompletableFuture.completedFuture(local(new RedisReply.Array(List.of())))
-                    : store.execute(new RedisTransaction(transaction.watched(), others), options))
-        .thenApply(
-            done ->
-                done.value() instanceof RedisReply.Array all
-                    ? merged(transaction, prepared.iterator(), all.replies().iterator())
-                    : done);
+    return last.thenCompose(ignored ->
+            others.isEmpty() && transaction.watched().isEmpty()
+                ? CompletableFuture.completedFuture(local(new RedisReply.Array(List.of())))
+                : store.execute(new RedisTransaction(transaction.watched(), others), options))
+        .thenApply(done ->
+            done.value() instanceof RedisReply.Array all
+                ? merged(transaction, prepared.iterator(), all.replies().iterator())
+                : done);
   }
 
   private static Replicated<RedisReply> merged(

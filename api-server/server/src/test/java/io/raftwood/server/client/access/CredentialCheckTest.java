@@ -120,15 +120,14 @@ public class CredentialCheckTest {
   }
 
   private CompletableFuture<Boolean> blockedBy(CountDownLatch hold) {
-    return work.submit(
-        () -> {
-          try {
-            hold.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-          return true;
-        });
+    return work.submit(() -> {
+      try {
+        hold.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      return true;
+    });
   }
 
   @Test

@@ -120,10 +120,9 @@ class ClientPortsTest {
   void aConnectionLeavesTheCountsEvenIfItsProtocolFailsAtTheClose() throws IOException {
     ports.start();
     ConnectionGate gate =
-        gate(
-            () -> {
-              throw new IllegalStateException("injected");
-            });
+        gate(() -> {
+          throw new IllegalStateException("injected");
+        });
     try (ClientPorts.Port port = ports.open("127.0.0.1", 0, gate)) {
       connectInTurn(port, 1);
       admitted.forEach(IoUtils::safeClose);

@@ -31,10 +31,9 @@ class IoThreadExecutorTest {
 
   @Test
   void taskThatFailsDoesNotStopTheOthers() {
-    executor.execute(
-        () -> {
-          throw new IllegalStateException("this log is expected");
-        });
+    executor.execute(() -> {
+      throw new IllegalStateException("this log is expected");
+    });
     executor.execute(() -> ran.add(1));
     wakeUps.remove().run();
     assertThat(ran).containsExactly(1);
@@ -48,12 +47,11 @@ class IoThreadExecutorTest {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       threads.add(
-          new Thread(
-              () -> {
-                for (int round = 0; round < 20_000; round++) {
-                  contended.execute(count::incrementAndGet);
-                }
-              }));
+          new Thread(() -> {
+            for (int round = 0; round < 20_000; round++) {
+              contended.execute(count::incrementAndGet);
+            }
+          }));
     }
     threads.forEach(Thread::start);
     TestServer.await(

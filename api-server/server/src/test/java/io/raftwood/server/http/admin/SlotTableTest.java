@@ -249,14 +249,13 @@ class SlotTableTest {
         1,
         IntStream.rangeClosed(1, nodes).mapToObj(SlotTableTest::node).toList(),
         IntStream.range(0, voters.length)
-            .mapToObj(
-                at ->
-                    new GroupRecord(
-                        "data-" + at,
-                        1024 * at / voters.length,
-                        1024 * (at + 1) / voters.length,
-                        voters[at],
-                        List.of()))
+            .mapToObj(at ->
+                new GroupRecord(
+                    "data-" + at,
+                    1024 * at / voters.length,
+                    1024 * (at + 1) / voters.length,
+                    voters[at],
+                    List.of()))
             .toList());
   }
 

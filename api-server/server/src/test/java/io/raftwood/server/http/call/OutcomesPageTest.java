@@ -44,7 +44,8 @@ class OutcomesPageTest {
 
       | outcome | endpoints | status | `Error` | also |
       |---|---|---|---|---|
-      %s""";
+      %s\
+      """;
 
   @Test
   void thePageIsCurrent() throws IOException {

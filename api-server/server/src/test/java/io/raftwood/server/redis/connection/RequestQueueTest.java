@@ -103,10 +103,9 @@ class RequestQueueTest {
       queue.add(request("LATE"), 0);
       queue.add(request("GET", "nothing"), 0);
       queue.run();
-      late.complete(
-          out -> {
-            throw new OutOfMemoryError("of the test");
-          });
+      late.complete(out -> {
+        throw new OutOfMemoryError("of the test");
+      });
       turn(queue);
       assertThat(replies.length()).as("bytes of later replies").isZero();
       assertThat(session.isEnded()).isTrue();

@@ -75,11 +75,10 @@ class RequestReaderTest {
   @Test
   void whatWasGrantedIsSaid() throws ProtocolException {
     RequestReader reader =
-        new RequestReader(
-            (bytes, request) -> {
-              taken += bytes;
-              return taken < 30_000 ? Optional.empty() : Optional.of(OVER_BUDGET);
-            });
+        new RequestReader((bytes, request) -> {
+          taken += bytes;
+          return taken < 30_000 ? Optional.empty() : Optional.of(OVER_BUDGET);
+        });
     String large = "v".repeat(20_000);
     Request granted = reader.next(bytes(RespClient.request("SET", "a", large))).orElseThrow();
     assertThat(granted.granted()).isEqualTo(taken).isGreaterThan(20_000);

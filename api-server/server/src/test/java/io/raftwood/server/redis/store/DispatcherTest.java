@@ -97,9 +97,8 @@ class DispatcherTest {
     RedisReply reply = new RedisReply.Bulk(Bytes.wrap(new byte[20 << 20]));
     RedisStore patient =
         dispatcher(
-            new TestBackend(
-                (command, options) ->
-                    CompletableFuture.completedFuture(new Replicated<>(reply, 1, false))));
+            new TestBackend((command, options) ->
+                CompletableFuture.completedFuture(new Replicated<>(reply, 1, false))));
     BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     RequestOptions busy =
         new RequestOptions(

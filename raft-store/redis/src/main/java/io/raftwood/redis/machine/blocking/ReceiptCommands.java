@@ -196,11 +196,10 @@ public final class ReceiptCommands {
   private static RedisReply owners(CommandContext context, Bytes nothing) {
     List<RedisReply> replies = new ArrayList<>();
     StoredReceipts.withoutForeign(context.found(0).context())
-        .forEach(
-            (owner, count) -> {
-              replies.add(new RedisReply.Bulk(ReceiptOwner.LAYOUT.encode(owner)));
-              replies.add(new RedisReply.Number(count));
-            });
+        .forEach((owner, count) -> {
+          replies.add(new RedisReply.Bulk(ReceiptOwner.LAYOUT.encode(owner)));
+          replies.add(new RedisReply.Number(count));
+        });
     return new RedisReply.Array(replies);
   }
 }

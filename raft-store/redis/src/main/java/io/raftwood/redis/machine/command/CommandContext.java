@@ -150,29 +150,28 @@ public final class CommandContext {
 
   /** Runs a command that a script calls, with the checks that the port makes for a client. */
   public RedisReply call(CommandSpec spec, List<Bytes> arguments) {
-    return reply(
-        () -> {
-          account().memory().beginCall();
-          RedisSyntax.check(spec.form(), arguments);
-          Footprint.keysOf(spec.flags(), arguments, database, spec.keyFinder().apply(arguments))
-              .forEach(this::requireInGroup);
-          if (spec.form().writes()) {
-            beginWrite(spec, arguments);
-            if (hasDefect(TestFault.DROP_SCRIPT_WRITE)) {
-              return new RedisReply.Number(1);
-            }
-          }
-          RedisReply reply =
-              writes.isPresent() && arguments.size() > FEW_ARGUMENTS
-                  ? commands
-                      .named(database, spec, arguments)
-                      .during(writes.get(), () -> implement(spec, arguments))
-                  : implement(spec, arguments);
-          if (mode().isFull() && spec.form().writes()) {
-            onFullDisks.note(spec, arguments, reply);
-          }
-          return reply;
-        });
+    return reply(() -> {
+      account().memory().beginCall();
+      RedisSyntax.check(spec.form(), arguments);
+      Footprint.keysOf(spec.flags(), arguments, database, spec.keyFinder().apply(arguments))
+          .forEach(this::requireInGroup);
+      if (spec.form().writes()) {
+        beginWrite(spec, arguments);
+        if (hasDefect(TestFault.DROP_SCRIPT_WRITE)) {
+          return new RedisReply.Number(1);
+        }
+      }
+      RedisReply reply =
+          writes.isPresent() && arguments.size() > FEW_ARGUMENTS
+              ? commands
+                  .named(database, spec, arguments)
+                  .during(writes.get(), () -> implement(spec, arguments))
+              : implement(spec, arguments);
+      if (mode().isFull() && spec.form().writes()) {
+        onFullDisks.note(spec, arguments, reply);
+      }
+      return reply;
+    });
   }
 
   /**

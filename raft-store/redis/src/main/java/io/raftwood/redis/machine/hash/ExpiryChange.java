@@ -69,11 +69,10 @@ final class ExpiryChange {
     for (Bytes field : fields) {
       found
           .flatMap(object -> object.field(field))
-          .ifPresent(
-              old -> {
-                limit.take(old.value());
-                present.put(field, old);
-              });
+          .ifPresent(old -> {
+            limit.take(old.value());
+            present.put(field, old);
+          });
     }
     List<RedisReply> replies = new ArrayList<>(fields.size());
     fields.forEach(field -> replies.add(step.apply(field)));

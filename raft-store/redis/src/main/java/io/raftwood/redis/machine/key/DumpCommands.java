@@ -198,14 +198,13 @@ public final class DumpCommands {
     StoredObject object = new StoredObject(context, key.name());
     object.replace(key.type().orElseThrow());
     object.expireAt(key.expiryMillis());
-    value.forEach(
-        element -> {
-          ElementItem item = element.toItem(key);
-          if (!item.isInBounds()
-              || element.isLiveAt(context.clockMillis()) && !add(context, object, item)) {
-            throw new MalformedBytesException("an invalid or repeated element");
-          }
-        });
+    value.forEach(element -> {
+      ElementItem item = element.toItem(key);
+      if (!item.isInBounds()
+          || element.isLiveAt(context.clockMillis()) && !add(context, object, item)) {
+        throw new MalformedBytesException("an invalid or repeated element");
+      }
+    });
     FoundObject restored = object.found().orElseThrow();
     if (restored.type() == ObjectType.BLOOM && !BloomArchive.isComplete(restored)) {
       throw new MalformedBytesException("a filter lacks blocks");

@@ -45,9 +45,8 @@ public final class QueueCommands {
           popping(
                   CommandSpec.of(
                       new CommandSignature("lmpop", -4, true, 0, 0, 0, 1), QueueCommands::lmpop))
-              .withKeys(
-                  arguments ->
-                      ListArguments.Pop.read(new Arguments("lmpop", arguments, () -> 0)).keys()),
+              .withKeys(arguments ->
+                  ListArguments.Pop.read(new Arguments("lmpop", arguments, () -> 0)).keys()),
           popping(
               CommandSpec.of(new CommandSignature("lmove", 5, true, 1, 2, 1), QueueCommands::lmove)
                   .with(FILLS_QUEUE)),
@@ -75,11 +74,10 @@ public final class QueueCommands {
             })
         .with(FILLS_QUEUE)
         .replayed(Replay.ELEMENTS_OF_KEY)
-        .withKeys(
-            rest -> {
-              ListArguments.elements(rest.subList(2, rest.size()));
-              return List.of(Arguments.key(rest.get(1)));
-            });
+        .withKeys(rest -> {
+          ListArguments.elements(rest.subList(2, rest.size()));
+          return List.of(Arguments.key(rest.get(1)));
+        });
   }
 
   /** Workers can drain their queues while disks are full, also into lists of jobs in progress. */

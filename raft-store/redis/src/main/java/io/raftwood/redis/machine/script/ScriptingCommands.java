@@ -204,12 +204,11 @@ public final class ScriptingCommands {
     } else {
       budget = Budget.standard();
     }
-    return budget.reserving(
-        bytes -> {
-          // The collector rounds a large string up, to twice its size at most.
-          context.account().memory().holdForScript(2 * bytes);
-          MemoryMeter.use(2 * bytes);
-        });
+    return budget.reserving(bytes -> {
+      // The collector rounds a large string up, to twice its size at most.
+      context.account().memory().holdForScript(2 * bytes);
+      MemoryMeter.use(2 * bytes);
+    });
   }
 
   private static RedisReply.Error limitError(LimitExceededException exceeded) {

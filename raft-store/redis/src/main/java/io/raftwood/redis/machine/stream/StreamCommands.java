@@ -76,11 +76,10 @@ public final class StreamCommands {
     StreamId after(StreamId last, long nowMillis) {
       StreamId next =
           last.next()
-              .orElseThrow(
-                  () ->
-                      RedisSyntaxException.of(
-                          "The stream has exhausted the last possible ID, unable to add more"
-                              + " items"));
+              .orElseThrow(() ->
+                  RedisSyntaxException.of(
+                      "The stream has exhausted the last possible ID, unable to add more"
+                          + " items"));
       if (millis.isEmpty()) {
         return next.max(new StreamId(nowMillis, 0));
       }

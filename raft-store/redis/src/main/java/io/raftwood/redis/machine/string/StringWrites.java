@@ -98,9 +98,8 @@ public abstract class StringWrites implements RedisWrite.Handler<RedisReply> {
     }
     command
         .pairs()
-        .forEach(
-            pair ->
-                StoredKey.withoutValue(context, pair.key()).write(pair.value(), 0, EventName.SET));
+        .forEach(pair ->
+            StoredKey.withoutValue(context, pair.key()).write(pair.value(), 0, EventName.SET));
     return command.ifNoneExists() ? YES : RedisReply.OK;
   }
 

@@ -139,11 +139,10 @@ final class SortedSetAlgebra {
             .filter(set -> set.isPresent() || workLimit.isLegacy())
             .toList();
     new Difference(first.set().get(), others, workLimit)
-        .forEach(
-            (member, value) -> {
-              workLimit.take(member);
-              return taken.add(new Scored(numberOr0(first.score(value)), member));
-            });
+        .forEach((member, value) -> {
+          workLimit.take(member);
+          return taken.add(new Scored(numberOr0(first.score(value)), member));
+        });
   }
 
   /** The score of a member if all others have it, too. */

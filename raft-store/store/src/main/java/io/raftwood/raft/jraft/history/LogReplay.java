@@ -106,10 +106,9 @@ public final class LogReplay implements AutoCloseable {
   private ReplicaState openBase(List<Machine> machines) {
     tablets.install(TABLET, history.pathOf(span.base())).close();
     BarrierHashes none =
-        new BarrierHashes(
-            task -> {
-              throw new RejectedExecutionException();
-            });
+        new BarrierHashes(task -> {
+          throw new RejectedExecutionException();
+        });
     ReplicaState state =
         new ReplicaState(
             TABLET,

@@ -198,16 +198,15 @@ public final class DurableLogStorage implements LogStorage {
   private long term(byte[] head) {
     int start = LogEntryV2CodecFactory.HEADER_SIZE;
     CodedInputStream fields = CodedInputStream.newInstance(head, start, head.length - start);
-    return reporting(
-        () -> {
-          try {
-            fields.skipField(fields.readTag());
-            fields.readTag();
-            return fields.readInt64();
-          } catch (IOException e) {
-            throw new StorageException("the head of an entry in " + path + " is damaged", e);
-          }
-        });
+    return reporting(() -> {
+      try {
+        fields.skipField(fields.readTag());
+        fields.readTag();
+        return fields.readInt64();
+      } catch (IOException e) {
+        throw new StorageException("the head of an entry in " + path + " is damaged", e);
+      }
+    });
   }
 
   private <T> T reporting(Supplier<T> read) {
@@ -262,13 +261,12 @@ public final class DurableLogStorage implements LogStorage {
 
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
-    return changed(
-        () -> {
-          log.cutBefore(firstIndexKept);
-          if (scarce.getAsBoolean()) {
-            log.deleteFreeFiles();
-          }
-        });
+    return changed(() -> {
+      log.cutBefore(firstIndexKept);
+      if (scarce.getAsBoolean()) {
+        log.deleteFreeFiles();
+      }
+    });
   }
 
   @Override

@@ -61,11 +61,10 @@ public final class PatchedLog implements LogManager {
   /** The entry at {@code index} with its data, from memory or else from {@code storage}. */
   public Optional<LogEntry> load(long index, LongFunction<Optional<LogEntry>> storage) {
     return Optional.ofNullable(cuts.reading(() -> log.getEntry(index)))
-        .flatMap(
-            entry ->
-                LargeEntries.hiddenBytes(entry.getData()) > 0
-                    ? storage.apply(index)
-                    : Optional.of(entry));
+        .flatMap(entry ->
+            LargeEntries.hiddenBytes(entry.getData()) > 0
+                ? storage.apply(index)
+                : Optional.of(entry));
   }
 
   /** What defers the compaction of the log of {@code node}, which has been mended. */

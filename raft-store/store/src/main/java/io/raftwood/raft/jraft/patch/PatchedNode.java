@@ -109,16 +109,15 @@ public class PatchedNode extends NodeImpl {
   @Override
   public void readIndex(byte[] context, ReadIndexClosure done) {
     boolean begun =
-        ifFree(
-            () -> {
-              if (!confirmsReads()) {
-                return InlineReadIndex.askLeader(this, context, done);
-              }
-              ReadIndexRequest own = InlineReadIndex.request(this).build();
-              return settled.get().isDone()
-                  && ReadConfirmation.beginAtOnce(
-                      this, reads, own, InlineReadIndex.onceApplied(this, own, context, done));
-            });
+        ifFree(() -> {
+          if (!confirmsReads()) {
+            return InlineReadIndex.askLeader(this, context, done);
+          }
+          ReadIndexRequest own = InlineReadIndex.request(this).build();
+          return settled.get().isDone()
+              && ReadConfirmation.beginAtOnce(
+                  this, reads, own, InlineReadIndex.onceApplied(this, own, context, done));
+        });
     if (!begun) {
       super.readIndex(context, done);
     }
@@ -131,11 +130,10 @@ public class PatchedNode extends NodeImpl {
    */
   public final boolean handleAtOnce(
       ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
-    return ifFree(
-        () ->
-            confirmsReads()
-                && settled.get().isDone()
-                && ReadConfirmation.beginAtOnce(this, reads, request, done));
+    return ifFree(() ->
+        confirmsReads()
+            && settled.get().isDone()
+            && ReadConfirmation.beginAtOnce(this, reads, request, done));
   }
 
   /** Called when a follower is sent a read index; must not wait. */
@@ -186,10 +184,9 @@ public class PatchedNode extends NodeImpl {
     try {
       CompletableFuture<Void> awaited = settled.get();
       if (isLeader(false) && !awaited.isDone()) {
-        awaited.thenRun(
-            () ->
-                ThreadPoolsFactory.runInThread(
-                    getGroupId(), () -> handleReadIndexRequest(request, done)));
+        awaited.thenRun(() ->
+            ThreadPoolsFactory.runInThread(
+                getGroupId(), () -> handleReadIndexRequest(request, done)));
       } else if (confirmsReads()) {
         ReadConfirmation.begin(this, reads, request, done);
       } else {

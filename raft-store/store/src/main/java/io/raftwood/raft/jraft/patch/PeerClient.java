@@ -161,13 +161,12 @@ public final class PeerClient extends RpcClient {
       // Only this thread closes the socket, whose options cannot be set afterwards.
       channel
           .eventLoop()
-          .execute(
-              () -> {
-                if (channel.isOpen()) {
-                  channel.config().setOption(ChannelOption.SO_LINGER, 0);
-                  var unused = channel.close();
-                }
-              });
+          .execute(() -> {
+            if (channel.isOpen()) {
+              channel.config().setOption(ChannelOption.SO_LINGER, 0);
+              var unused = channel.close();
+            }
+          });
     }
   }
 
@@ -178,20 +177,19 @@ public final class PeerClient extends RpcClient {
     if (other != null) {
       return other;
     }
-    DIALERS.execute(
-        () -> {
-          try {
-            connectNow(address, CONNECT_MILLIS);
-            begun.complete(null);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            begun.completeExceptionally(e);
-          } catch (RemotingException | RuntimeException e) {
-            begun.completeExceptionally(e);
-          } finally {
-            dialing.remove(address);
-          }
-        });
+    DIALERS.execute(() -> {
+      try {
+        connectNow(address, CONNECT_MILLIS);
+        begun.complete(null);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        begun.completeExceptionally(e);
+      } catch (RemotingException | RuntimeException e) {
+        begun.completeExceptionally(e);
+      } finally {
+        dialing.remove(address);
+      }
+    });
     return begun;
   }
 

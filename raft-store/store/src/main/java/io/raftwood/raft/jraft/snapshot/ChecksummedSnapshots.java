@@ -147,12 +147,11 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
 
   /** Like {@link #open()}, for callers that can retry: only proven damage is a fault. */
   SnapshotReader tryOpen() {
-    return open(
-        failure -> {
-          if (failure instanceof DamagedSnapshotException) {
-            damaged.accept(failure);
-          }
-        });
+    return open(failure -> {
+      if (failure instanceof DamagedSnapshotException) {
+        damaged.accept(failure);
+      }
+    });
   }
 
   private SnapshotReader open(Consumer<StorageException> failed) {

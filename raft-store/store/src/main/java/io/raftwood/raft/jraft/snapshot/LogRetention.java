@@ -140,10 +140,9 @@ public final class LogRetention {
     copies.forEach((follower, copy) -> update(follower, copy, now, diskShort));
     copies
         .entrySet()
-        .removeIf(
-            entry ->
-                entry.getValue().caughtUp
-                    && !(entry.getValue().retained && learners.contains(entry.getKey())));
+        .removeIf(entry ->
+            entry.getValue().caughtUp
+                && !(entry.getValue().retained && learners.contains(entry.getKey())));
     publish();
   }
 

@@ -69,13 +69,12 @@ public final class SnapshotRepair implements ReplicatorStateListener {
     LOG.warn("{}: {} refuses the snapshot it got: {}", group, peer, status.getErrorMsg());
     CompletableFuture.supplyAsync(this::damaged, background)
         .thenCompose(damaged -> damaged ? replace() : CompletableFuture.completedFuture(null))
-        .whenComplete(
-            (done, failure) -> {
-              busy.set(false);
-              if (failure != null) {
-                LOG.warn("{}: the stored snapshot was not replaced yet", group, failure);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          busy.set(false);
+          if (failure != null) {
+            LOG.warn("{}: the stored snapshot was not replaced yet", group, failure);
+          }
+        });
   }
 
   private boolean damaged() {

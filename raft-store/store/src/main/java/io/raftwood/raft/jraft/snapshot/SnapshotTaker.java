@@ -237,17 +237,16 @@ public final class SnapshotTaker {
 
   /** {@code failed} is told unless the tablet is open and sound. */
   private void on(Executor thread, Closure failed, Consumer<Tablet> work) {
-    thread.execute(
-        () -> {
-          try {
-            work.accept(tablet.get());
-            return;
-          } catch (TabletClosedException e) {
-            LOG.debug("{}: not flushed, the tablet was closed or replaced", group);
-          } catch (RuntimeException e) {
-            faults.fault("cannot flush the tablet of " + group, e);
-          }
-          failed.run(new Status(RaftError.EBUSY, "its tablet is closed or being replaced"));
-        });
+    thread.execute(() -> {
+      try {
+        work.accept(tablet.get());
+        return;
+      } catch (TabletClosedException e) {
+        LOG.debug("{}: not flushed, the tablet was closed or replaced", group);
+      } catch (RuntimeException e) {
+        faults.fault("cannot flush the tablet of " + group, e);
+      }
+      failed.run(new Status(RaftError.EBUSY, "its tablet is closed or being replaced"));
+    });
   }
 }

@@ -28,10 +28,9 @@ class DeadPoolsTest {
 
   @Test
   void whoSendsWithoutAConnectionDialsAgain() throws IOException {
-    dialsAgain(
-        (client, address) ->
-            new LoopRemoting(client)
-                .getConnectionAndInitInvokeContext(client.getAddressParser().parse(address), null));
+    dialsAgain((client, address) ->
+        new LoopRemoting(client)
+            .getConnectionAndInitInvokeContext(client.getAddressParser().parse(address), null));
   }
 
   private static void dialsAgain(Attempt attempt) throws IOException {
@@ -40,12 +39,11 @@ class DeadPoolsTest {
     PeerClient client = new PeerClient();
     client.startup();
     CompletableFuture<Void> dialer =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!port.isClosed()) {
-                once(attempt, client, address);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!port.isClosed()) {
+            once(attempt, client, address);
+          }
+        });
     try (port) {
       assertThatCode(() -> hangUp(port)).as("waiting for a connection").doesNotThrowAnyException();
     } finally {

@@ -16,10 +16,9 @@ class ReadIndexProcessorTest {
   @Test
   void aQuestionThatFindsAllThreadsBusyIsRefusedAsBusy() {
     ReadIndexProcessor processor =
-        new ReadIndexProcessor(
-            task -> {
-              throw new RejectedExecutionException();
-            });
+        new ReadIndexProcessor(task -> {
+          throw new RejectedExecutionException();
+        });
     List<RaftError> replies = new ArrayList<>();
 
     processor.processRequest0(

@@ -157,10 +157,9 @@ class SnapshotTakerTest {
   @Test
   void aTabletThatIsBeingReplacedHasNoSnapshot() {
     SnapshotTaker taker =
-        taker(
-            () -> {
-              throw new TabletClosedException("g", 1);
-            });
+        taker(() -> {
+          throw new TabletClosedException("g", 1);
+        });
     taker.take(Cleanup.USUAL, this::replied);
     assertThat(steps).isEmpty();
     assertThat(replies).containsExactly(RaftError.EBUSY);
@@ -169,10 +168,9 @@ class SnapshotTakerTest {
   @Test
   void aTabletThatCannotBeWrittenIsAFault() {
     SnapshotTaker taker =
-        taker(
-            () -> {
-              throw new StorageException("no room");
-            });
+        taker(() -> {
+          throw new StorageException("no room");
+        });
     taker.take(Cleanup.USUAL, this::replied);
     taker.flush(Cleanup.USUAL);
     assertThat(steps).containsExactly("fault", "fault");

@@ -82,11 +82,10 @@ public record ChangeApplier(
           "",
           "its keys are in several data groups; --cross-group-writes divides it");
     }
-    parts.forEach(
-        (group, writes) ->
-            batches
-                .computeIfAbsent(group, unused -> new ArrayList<>())
-                .add(new SourceChange(change.end(), change.name(), writes)));
+    parts.forEach((group, writes) ->
+        batches
+            .computeIfAbsent(group, unused -> new ArrayList<>())
+            .add(new SourceChange(change.end(), change.name(), writes)));
   }
 
   /** No checkpoint passes a flush before all keys are gone, so an interrupted one is repeated. */
