@@ -47,7 +47,7 @@ class TreeRangesTest {
     int pages = 0;
     TreeResult.Page page;
     do {
-      page = tree.page(read.isEmpty() ? "" : read.get(read.size() - 1), "", 10_000, false);
+      page = tree.page(read.isEmpty() ? "" : read.getLast(), "", 10_000, false);
       page.entries().forEach(entry -> read.add(entry.key().toUtf8()));
       assertThat(page.entries().stream().mapToInt(TreeEntry::bytes).sum())
           .isLessThanOrEqualTo(TreeLimits.PAGE_BYTES_MAX);

@@ -84,7 +84,7 @@ record TreeWalk(List<Seen> nodes, TreeResult.Info info, List<Bytes> keys) {
       page =
           (TreeResult.Page) replica.ask(new TreeQuery.Range(tree, from, Bytes.EMPTY, 1000, false));
       page.entries().stream().map(TreeEntry::key).forEach(keys::add);
-      from = keys.isEmpty() ? from : keys.get(keys.size() - 1);
+      from = keys.isEmpty() ? from : keys.getLast();
     } while (page.more());
     return keys;
   }

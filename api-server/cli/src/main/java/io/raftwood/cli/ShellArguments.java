@@ -89,8 +89,7 @@ final class ShellArguments {
 
   private boolean isText() {
     return TEXT_OPTION.matcher(argument).lookingAt() && !arguments.contains("--")
-        || !arguments.isEmpty()
-            && TEXT_OPTION.matcher(arguments.get(arguments.size() - 1)).matches();
+        || !arguments.isEmpty() && TEXT_OPTION.matcher(arguments.getLast()).matches();
   }
 
   private void end() {

@@ -89,7 +89,7 @@ final class ComparePage {
   }
 
   private static LoadReport last(List<LoadReport> reports) {
-    return reports.get(reports.size() - 1);
+    return reports.getLast();
   }
 
   private List<String> row(CompareRun.Cell cell) {

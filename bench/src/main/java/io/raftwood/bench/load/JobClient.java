@@ -65,7 +65,7 @@ final class JobClient {
       }
       return Optional.empty();
     }
-    String job = taken.get(taken.size() - 1);
+    String job = taken.getLast();
     switch (queue) {
       case MOVE -> ask("LREM running:" + name + " -1 " + job);
       case STREAM -> ask("XACK events workers " + taken.get(1));

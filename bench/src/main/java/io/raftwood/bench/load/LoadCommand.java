@@ -89,7 +89,7 @@ public final class LoadCommand implements Callable<Integer> {
 
     /** The steps of a curve in this form. */
     String of(List<LoadReport> steps) {
-      LoadReport last = steps.get(steps.size() - 1);
+      LoadReport last = steps.getLast();
       if (steps.size() == 1) {
         return of(last);
       }

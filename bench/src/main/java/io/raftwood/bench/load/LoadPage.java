@@ -30,7 +30,7 @@ public final class LoadPage {
 
   /** The page of the steps of a curve, the last of which is the load that was asked for. */
   static Page of(List<LoadReport> steps) {
-    LoadReport last = steps.get(steps.size() - 1);
+    LoadReport last = steps.getLast();
     Page page = new Page("raftwood bench: " + last.plan().workload().mix().text());
     last.toTable().lines().forEach(page::text);
     if (steps.size() > 1) {

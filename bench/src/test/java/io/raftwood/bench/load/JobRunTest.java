@@ -49,7 +49,7 @@ class JobRunTest {
         List<String> request = client.reply().lines().toList();
         if (request.contains("LPUSH")) {
           events.add("push ");
-          list.add(request.get(request.size() - 1));
+          list.add(request.getLast());
           client.send(":1\r\n");
         } else if (request.contains("BRPOP")) {
           String job = list.take();

@@ -13,7 +13,7 @@ record NodeMerge(NodeWriter tree) {
   /** Rebalances the leaf at the end of {@code path} (not the root), then underfull ancestors. */
   void mendLeaf(Descent path) {
     List<Step> ancestors = path.steps();
-    Pair pair = Pair.of(ancestors.get(ancestors.size() - 1));
+    Pair pair = Pair.of(ancestors.getLast());
     LeafRow left = tree.reader().leaf(pair.leftId());
     LeafRow right = tree.reader().leaf(pair.rightId());
     int count = left.count() + right.count();
@@ -31,7 +31,7 @@ record NodeMerge(NodeWriter tree) {
   /** Rebalances the inner node at the end of {@code path} (not the root). */
   private void mendInner(List<Step> path) {
     List<Step> ancestors = path.subList(0, path.size() - 1);
-    Pair pair = Pair.of(ancestors.get(ancestors.size() - 1));
+    Pair pair = Pair.of(ancestors.getLast());
     InnerRow left = tree.reader().inner(pair.leftId());
     int level = left.level();
     List<Child> children = left.children();

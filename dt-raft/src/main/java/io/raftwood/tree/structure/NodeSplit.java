@@ -44,7 +44,7 @@ record NodeSplit(NodeWriter tree) {
       tree.putRoot(InnerRow.of(level + 1, List.of(new Child(Bytes.EMPTY, left), right)));
       return;
     }
-    Step parent = ancestors.get(ancestors.size() - 1);
+    Step parent = ancestors.getLast();
     List<Child> children = parent.row().children();
     children.add(parent.index() + 1, right);
     if (children.size() <= tree.fanout().innerMax()) {
@@ -56,7 +56,7 @@ record NodeSplit(NodeWriter tree) {
 
   private void splitInner(List<Step> path, int level, List<Child> children) {
     int cut = children.size() / 2;
-    long left = leftId(path.get(path.size() - 1).node());
+    long left = leftId(path.getLast().node());
     long right = tree.allocate();
     tree.put(left, InnerRow.of(level, children.subList(0, cut)));
     tree.put(right, InnerRow.of(level, children.subList(cut, children.size())));

@@ -119,7 +119,7 @@ final class FunctionBuilder {
   /** Ends the scope of all but the first locals. */
   void closeScope(int remaining) {
     while (locals.size() > remaining) {
-      parser.leaveScope(locals.remove(locals.size() - 1));
+      parser.leaveScope(locals.removeLast());
     }
   }
 

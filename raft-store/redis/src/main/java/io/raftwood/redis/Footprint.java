@@ -73,9 +73,7 @@ public record Footprint(List<DatabaseKey> keys, List<Integer> wholeDatabases, in
     int target = targetOf(flags, arguments, selected);
     return target == selected
         ? in(selected, keys)
-        : List.of(
-            new DatabaseKey(selected, keys.get(0)),
-            new DatabaseKey(target, keys.get(keys.size() - 1)));
+        : List.of(new DatabaseKey(selected, keys.get(0)), new DatabaseKey(target, keys.getLast()));
   }
 
   /** The database that a {@code MOVE} or {@code COPY} names; otherwise {@code selected}. */

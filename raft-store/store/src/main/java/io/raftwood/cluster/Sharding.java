@@ -44,8 +44,7 @@ public record Sharding(
 
   /** The cluster's slot epoch: the highest of any group. */
   public int slotEpoch() {
-    return Math.max(
-        ruleChange.slotEpoch(), splits.isEmpty() ? 0 : splits.get(splits.size() - 1).slotEpoch());
+    return Math.max(ruleChange.slotEpoch(), splits.isEmpty() ? 0 : splits.getLast().slotEpoch());
   }
 
   /** The slot epoch since which {@code group} has its slots. */

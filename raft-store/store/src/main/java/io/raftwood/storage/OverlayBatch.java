@@ -245,7 +245,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
       mayHaveRow(old.row().key);
     }
     while (!patches.isEmpty()) {
-      patches.remove(patches.size() - 1).apply();
+      patches.removeLast().apply();
     }
     List<Row> later = changes.subList(changesAtSavepoint, changes.size());
     for (Row row : later) {

@@ -32,7 +32,7 @@ record Chain(List<X509Certificate> certificates) {
   }
 
   X509Certificate top() {
-    return certificates.get(certificates.size() - 1);
+    return certificates.getLast();
   }
 
   /** This chain, continued towards its root as far as {@code issuers} reach. */

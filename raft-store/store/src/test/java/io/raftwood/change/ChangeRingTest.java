@@ -36,7 +36,7 @@ class ChangeRingTest {
     assertThat(ring.walk(ChangePosition.behind(0))).isEmpty();
     List<Change> kept = read(ring.begin());
     assertThat(kept).hasSize((int) (5000 - ring.begin().revision())).hasSize((int) ring.changes());
-    assertThat(kept.get(kept.size() - 1).name()).isEqualTo(name(5000));
+    assertThat(kept.getLast().name()).isEqualTo(name(5000));
     assertThat(read(ring.end())).isEmpty();
     assertThat(read(ChangePosition.behind(9000))).as("the replica is not there yet").isEmpty();
   }

@@ -40,7 +40,7 @@ class ForwarderTest {
             NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
           sent.add(ForwardRequest.decode(request));
           replies.add(new CompletableFuture<>());
-          return replies.get(replies.size() - 1);
+          return replies.getLast();
         }
 
         @Override

@@ -84,7 +84,7 @@ class LargeCommandsTest {
         options,
         () -> {
           sent.add(new CompletableFuture<>());
-          return sent.get(sent.size() - 1);
+          return sent.getLast();
         });
   }
 }

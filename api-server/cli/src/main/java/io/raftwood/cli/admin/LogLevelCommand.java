@@ -76,7 +76,7 @@ final class LogLevelCommand implements Callable<Integer> {
   }
 
   private String change() {
-    String level = arguments.get(arguments.size() - 1).toLowerCase(Locale.ROOT);
+    String level = arguments.getLast().toLowerCase(Locale.ROOT);
     if (!LEVELS.contains(level)) {
       throw new ParameterException(
           spec.commandLine(), "'" + level + "' is not a log level: " + String.join(", ", LEVELS));

@@ -36,7 +36,7 @@ final class BackupWriter implements AutoCloseable {
     partOffset =
         parts.isEmpty()
             ? BackupFile.HEADER.length()
-            : parts.get(parts.size() - 1).offset() + parts.get(parts.size() - 1).length();
+            : parts.getLast().offset() + parts.getLast().length();
     if (size > partOffset) {
       out.truncate(partOffset);
       size = partOffset;

@@ -122,14 +122,14 @@ final class ReadyWait {
       progress.print("\rready: " + ready.size() + " of " + (ready.size() + pending.size()));
       progress.print(pending.isEmpty() ? " " : " ...");
     } else if (!ready.isEmpty()) {
-      progress.println(ready.get(ready.size() - 1).name() + " is ready" + cost());
+      progress.println(ready.getLast().name() + " is ready" + cost());
     }
     progress.flush();
   }
 
   /** The startup time and resource usage of the node that became ready last; empty if unknown. */
   private String cost() {
-    Optional<ProcessHandle> process = DevProcesses.running(ready.get(ready.size() - 1));
+    Optional<ProcessHandle> process = DevProcesses.running(ready.getLast());
     if (process.isEmpty()) {
       return "";
     }

@@ -160,7 +160,7 @@ final class KvBatch implements Callable<Integer> {
         });
     session.end();
     sent += numbers.size();
-    done = numbers.get(numbers.size() - 1);
+    done = numbers.getLast();
     numbers.clear();
     part.setLength(0);
   }

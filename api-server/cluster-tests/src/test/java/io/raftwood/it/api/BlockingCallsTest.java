@@ -64,7 +64,7 @@ class BlockingCallsTest {
 
   private RespClient connect(int node) throws IOException {
     opened.add(new RespClient(PORTS.get(node)));
-    return opened.get(opened.size() - 1);
+    return opened.getLast();
   }
 
   /** A new connection in {@code database} that is blocked in {@code command}. */

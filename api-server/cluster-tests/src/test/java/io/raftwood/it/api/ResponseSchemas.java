@@ -108,9 +108,7 @@ final class ResponseSchemas {
     OpenApiDocument api = document();
     List<JSONObject> writtenParts = api.all(written, "allOf");
     JSONObject writtenMembers =
-        api.at(
-            writtenParts.isEmpty() ? written : writtenParts.get(writtenParts.size() - 1),
-            "properties");
+        api.at(writtenParts.isEmpty() ? written : writtenParts.getLast(), "properties");
     List<JSONObject> parts = new ArrayList<>();
     List<String> required = new ArrayList<>();
     JSONObject members = new JSONObject();

@@ -343,7 +343,7 @@ class ApplicationsIT {
                 RespClient.askOnce(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
                     .lines()
                     .toList();
-            named.add(Integer.valueOf(reply.get(reply.size() - 1)));
+            named.add(Integer.valueOf(reply.getLast()));
           }
           return named.size() == 1;
         },

@@ -161,7 +161,7 @@ public class PointInTimeIT {
   }
 
   private void assertTimesAndPartialPositions(Cluster cluster) throws IOException {
-    JSONObject named = views(taken.get(taken.size() - 1)).get("data-1");
+    JSONObject named = views(taken.getLast()).get("data-1");
     long time = named.getLongValue("clockMillis");
     Map<String, JSONObject> partial = views(saveAt("data-1=" + named.get("index")));
     assertThat(partial.get("data-1").get("index")).isEqualTo(named.get("index"));

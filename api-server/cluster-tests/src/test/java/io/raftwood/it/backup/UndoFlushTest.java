@@ -96,7 +96,7 @@ class UndoFlushTest {
         cluster.node(0).logLines().stream()
             .filter(line -> line.contains("AuditLog: action=flush"))
             .toList();
-    return lines.get(lines.size() - 1);
+    return lines.getLast();
   }
 
   private String post(String target, String body) throws IOException {

@@ -121,7 +121,7 @@ final class SoakJournal {
   /** The newest value of each source. */
   synchronized String latest(String measure) {
     return samples.getOrDefault(measure, Map.of()).values().stream()
-        .map(points -> Long.toString(Math.round(points.get(points.size() - 1).y())))
+        .map(points -> Long.toString(Math.round(points.getLast().y())))
         .collect(Collectors.joining("/", measure + " ", ""));
   }
 

@@ -93,7 +93,7 @@ public final class TreeCalls implements AutoCloseable {
     List<String> keys = new ArrayList<>();
     boolean more = true;
     while (more) {
-      String from = keys.isEmpty() ? "" : keys.get(keys.size() - 1);
+      String from = keys.isEmpty() ? "" : keys.getLast();
       String way = Boolean.toString(reverse);
       String form = form("tree_id", tree, "from", from, "limit", "10000", "reverse", way);
       Answer page = untilKnown("range", form, "range");

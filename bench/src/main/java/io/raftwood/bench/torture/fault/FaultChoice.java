@@ -52,7 +52,7 @@ final class FaultChoice {
     if (fresh.isEmpty()) {
       return all.get(random.nextInt(all.size()));
     }
-    FaultKind kind = fresh.get(fresh.size() - 1);
+    FaultKind kind = fresh.getLast();
     untried.remove(kind);
     return kind;
   }

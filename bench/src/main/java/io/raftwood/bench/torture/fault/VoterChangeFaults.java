@@ -115,7 +115,7 @@ final class VoterChangeFaults {
 
   private String promoteRestarted() throws IOException {
     List<Integer> others = others();
-    int learner = others.get(others.size() - 1);
+    int learner = others.getLast();
     int third = others.get(0);
     String name = cluster.name(learner);
     List<String> without = new ArrayList<>(voters);

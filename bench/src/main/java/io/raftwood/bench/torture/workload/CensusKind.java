@@ -127,8 +127,7 @@ enum CensusKind {
     List<String> all = response.envelope().getList("data", String.class);
     List<String> own = all.stream().filter(name -> name.startsWith(prefix)).toList();
     boolean more = response.envelope().getBooleanValue("more") && own.equals(all);
-    return Optional.of(
-        new Page(own, more ? Optional.of(own.get(own.size() - 1)) : Optional.empty()));
+    return Optional.of(new Page(own, more ? Optional.of(own.getLast()) : Optional.empty()));
   }
 
   private static Page parse(JSONObject page, String field) {

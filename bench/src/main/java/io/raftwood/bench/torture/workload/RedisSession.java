@@ -68,7 +68,7 @@ final class RedisSession implements AutoCloseable {
     all.addAll(calls);
     all.add("EXEC");
     List<Object> replies = askAll(node, all);
-    Object last = replies.get(replies.size() - 1);
+    Object last = replies.getLast();
     if (last instanceof RedisConnection.Refusal) {
       // Watched keys and an open MULTI must not affect the next command.
       nodes.get(node).close();
@@ -86,7 +86,7 @@ final class RedisSession implements AutoCloseable {
       replies = List.of(new RedisConnection.Refusal("ERR outcome unknown: " + e));
     }
     Timeline.End end = Timeline.End.DONE;
-    if (replies.get(replies.size() - 1) instanceof RedisConnection.Refusal refusal) {
+    if (replies.getLast() instanceof RedisConnection.Refusal refusal) {
       end = refusal.isUnknown() ? Timeline.End.UNKNOWN : Timeline.End.REFUSED;
     }
     endpoints.timeline().operation(workload, node, start, end);

@@ -53,7 +53,7 @@ final class Subscriber implements AutoCloseable {
   private void take(Object reply) {
     if (!(reply instanceof List<?> parts)) {
       close();
-    } else if (parts.get(parts.size() - 1) instanceof String message) {
+    } else if (parts.getLast() instanceof String message) {
       String channel = (String) parts.get(parts.size() - 2);
       messages.computeIfAbsent(channel, any -> new ArrayList<>()).add(message);
     } else if (--unconfirmed == 0) {

@@ -109,7 +109,7 @@ final class TreeShape {
           responses.add(response.envelope());
           return response.ok();
         });
-    return responses.get(responses.size() - 1);
+    return responses.getLast();
   }
 
   private void check(Node node, boolean root) {

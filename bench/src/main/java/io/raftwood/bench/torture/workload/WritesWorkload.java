@@ -115,7 +115,7 @@ public final class WritesWorkload implements Workload {
           told.add(response);
           return RecordOperations.told(response);
         });
-    KvResponse last = told.get(told.size() - 1);
+    KvResponse last = told.getLast();
     if (last.meaning() == KvResponse.Meaning.ABSENT) {
       return false;
     }

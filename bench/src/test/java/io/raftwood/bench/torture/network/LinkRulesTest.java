@@ -72,7 +72,7 @@ class LinkRulesTest {
   }
 
   private static LinkRules last(List<LinkRules> applied) {
-    return applied.get(applied.size() - 1);
+    return applied.getLast();
   }
 
   private static String filter(LinkRules rules, int node) {

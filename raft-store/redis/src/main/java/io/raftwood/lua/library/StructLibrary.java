@@ -143,10 +143,7 @@ final class StructLibrary {
     }
 
     private long takePreviousSize() {
-      Double size =
-          values.isEmpty()
-              ? null
-              : Values.toNumber(values.remove(values.size() - 1), args.budget());
+      Double size = values.isEmpty() ? null : Values.toNumber(values.removeLast(), args.budget());
       if (size == null) {
         throw LuaError.inCaller("format 'c0' needs a previous size");
       }

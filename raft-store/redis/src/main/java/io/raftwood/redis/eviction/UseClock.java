@@ -20,7 +20,7 @@ final class UseClock {
   /** The group has {@code revision} at {@code millis}, which is later than at the last call. */
   void note(long revision, long millis) {
     now = millis;
-    long last = points.isEmpty() ? -1 : points.get(points.size() - 1).revision();
+    long last = points.isEmpty() ? -1 : points.getLast().revision();
     if (revision < last) {
       points.clear();
     }

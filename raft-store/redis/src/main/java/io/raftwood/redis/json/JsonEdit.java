@@ -180,8 +180,8 @@ public final class JsonEdit {
         all.add(splice);
         continue;
       }
-      boolean follows = !all.isEmpty() && all.get(all.size() - 1).to == splice.from;
-      int from = follows ? all.remove(all.size() - 1).from : splice.from;
+      boolean follows = !all.isEmpty() && all.getLast().to == splice.from;
+      int from = follows ? all.removeLast().from : splice.from;
       boolean isLast = root.text[splice.to] != ',';
       all.add(
           new Splice(

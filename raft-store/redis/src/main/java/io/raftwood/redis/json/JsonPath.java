@@ -67,8 +67,7 @@ public record JsonPath(Bytes written, boolean legacy, List<Segment> segments) {
 
   /** The name, with its quotes, that a static path ends with. */
   public Optional<Bytes> lastName() {
-    return !isRoot()
-            && segments.get(segments.size() - 1).selectors.get(0) instanceof Selector.Name name
+    return !isRoot() && segments.getLast().selectors.get(0) instanceof Selector.Name name
         ? Optional.of(name.quoted())
         : Optional.empty();
   }

@@ -154,7 +154,7 @@ public final class PubSub {
     index.requireCapacity(subscriber.user(), added);
     subscribers.add(subscriber);
     List<Membership> members = added.stream().map(topic -> join(subscriber, topic)).toList();
-    CompletableFuture<Void> applied = members.get(members.size() - 1).applied();
+    CompletableFuture<Void> applied = members.getLast().applied();
     patience.ifPresent(time -> unlessDone(applied, time, () -> giveUp(members, applied)));
     sendNext();
     return applied;
@@ -192,7 +192,7 @@ public final class PubSub {
     if (members.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    CompletableFuture<Void> applied = members.get(members.size() - 1).applied();
+    CompletableFuture<Void> applied = members.getLast().applied();
     unlessDone(
         applied,
         patience,

@@ -136,7 +136,7 @@ final class DividedCommand {
     List<Bytes> keys = pick(RedisTransaction.keys(whole), positions);
     if (whole instanceof GenericCommand generic) {
       List<Bytes> all = generic.invocation().arguments();
-      List<Bytes> arguments = new ArrayList<>(List.of(all.get(0), all.get(all.size() - 1)));
+      List<Bytes> arguments = new ArrayList<>(List.of(all.get(0), all.getLast()));
       arguments.addAll(1, keys);
       return new GenericCommand(
           generic.invocation().withArguments(arguments), keys, generic.flags());

@@ -71,8 +71,7 @@ record ExtremeArguments(SplittableRandom random) {
       }
     }
     if (arguments.size() > 1 && random.nextInt(30) == 0) {
-      arguments.addAll(
-          Collections.nCopies(random.nextInt(1000), arguments.get(arguments.size() - 1)));
+      arguments.addAll(Collections.nCopies(random.nextInt(1000), arguments.getLast()));
     }
     return arguments;
   }

@@ -189,7 +189,7 @@ record GenericCalls(SplittableRandom random, String template) {
         && random.nextInt(15) == 0) {
       int at = random.nextInt(2, arguments.size());
       switch (random.nextInt(3)) {
-        case 0 -> arguments.remove(arguments.size() - 1);
+        case 0 -> arguments.removeLast();
         case 1 -> arguments.set(at, "what");
         default -> arguments.add("what");
       }

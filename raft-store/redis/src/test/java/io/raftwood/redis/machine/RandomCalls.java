@@ -208,7 +208,7 @@ record RandomCalls(SplittableRandom random, List<String> calls) {
     }
     // Without its count SPOP chooses, and then nothing is the same any more.
     if (random.nextInt(50) == 0 && !arguments.get(0).equals(Bytes.utf8("spop"))) {
-      arguments.remove(arguments.size() - 1);
+      arguments.removeLast();
     } else if (random.nextInt(50) == 0) {
       arguments.add(Bytes.utf8("x"));
     }

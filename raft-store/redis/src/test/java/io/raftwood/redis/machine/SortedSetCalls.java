@@ -172,7 +172,7 @@ record SortedSetCalls(SplittableRandom random) {
       }
     }
     if (random.nextInt(60) == 0) {
-      arguments.remove(arguments.size() - 1);
+      arguments.removeLast();
     }
     return arguments.isEmpty() ? next() : arguments;
   }

@@ -88,7 +88,7 @@ class KeySearchTest {
               .mapToObj(i -> new Ranged(Bytes.utf8("%08d".formatted(i)), 1, 1, 0, Optional.empty()))
               .toList();
       shown += page.size();
-      Optional<Bytes> last = Optional.of(page.get(page.size() - 1).name());
+      Optional<Bytes> last = Optional.of(page.getLast().name());
       return CompletableFuture.completedFuture(
           new Replicated<>(new KvResult.Range(page, last), 1, false));
     }

@@ -83,9 +83,6 @@ final class RangePage {
   /** The page, when it is full or nothing is left to take. */
   KvResult result() {
     return new KvResult.Range(
-        records,
-        full && skippedTo.isEmpty()
-            ? Optional.of(records.get(records.size() - 1).name())
-            : skippedTo);
+        records, full && skippedTo.isEmpty() ? Optional.of(records.getLast().name()) : skippedTo);
   }
 }

@@ -40,7 +40,7 @@ final class WholeKeys {
       if (object.isEmpty() || !object.equals(last)) {
         keys.add(new ArrayList<>());
       }
-      keys.get(keys.size() - 1).add(bytes);
+      keys.getLast().add(bytes);
       last = object;
     }
     return keys;

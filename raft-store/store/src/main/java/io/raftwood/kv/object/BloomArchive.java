@@ -58,7 +58,7 @@ public final class BloomArchive {
 
   /** Whether the last of {@code items}, which are of one key, make a whole filter. */
   public static boolean isWhole(List<ElementItem> items) {
-    Bytes header = header(items.get(items.size() - 1));
+    Bytes header = header(items.getLast());
     Set<Bytes> blocks = new HashSet<>();
     for (int i = items.size() - 1; i >= 0 && header(items.get(i)).equals(header); i--) {
       blocks.add(items.get(i).element());

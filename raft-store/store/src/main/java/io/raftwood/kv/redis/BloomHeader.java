@@ -67,7 +67,7 @@ public record BloomHeader(
   public List<Layer> layers() {
     List<Layer> layers = new ArrayList<>(List.of(layer(0, capacity, 0, 0)));
     boolean grown = true;
-    while (grown && layers.get(layers.size() - 1).itemsEnd < items) {
+    while (grown && layers.getLast().itemsEnd < items) {
       grown = grow(layers);
     }
     return layers;
@@ -75,7 +75,7 @@ public record BloomHeader(
 
   /** Adds the next of its {@code layers}; false if it can have no more. */
   public boolean grow(List<Layer> layers) {
-    Layer last = layers.get(layers.size() - 1);
+    Layer last = layers.getLast();
     return expansion > 0
         && layers.size() < LAYERS_MAX
         && last.capacity <= LAYER_CAPACITY_MAX / expansion

@@ -174,7 +174,7 @@ public final class ClusterRangeScan {
   }
 
   private Bytes lastName() {
-    return records.get(records.size() - 1).record().name();
+    return records.getLast().record().name();
   }
 
   private boolean isFull() {

@@ -66,7 +66,7 @@ final class RangePart {
     if (followed) {
       last = page.last().get();
       // A page can end at a row that a split has left behind, which stands for no folder.
-      boolean listed = hasNext() && records.get(records.size() - 1).name().equals(last);
+      boolean listed = hasNext() && records.getLast().name().equals(last);
       rest = listed ? request.behind(last).names() : rest.behind(last, request.reverse());
     }
     appliedIndex = reply.appliedIndex();

@@ -85,7 +85,7 @@ final class NodeOptionsFactory {
   }
 
   private void written(List<LogEntry> entries) {
-    LogId last = entries.get(entries.size() - 1).getId();
+    LogId last = entries.getLast().getId();
     mended.written(last);
     listener.written(last.getIndex(), (int) entries.stream().filter(LargeEntries::isLarge).count());
   }

@@ -35,7 +35,7 @@ final class SegmentFiles {
       List<Path> segments =
           files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
       if (!segments.isEmpty()) {
-        String name = segments.get(segments.size() - 1).getFileName().toString();
+        String name = segments.getLast().getFileName().toString();
         newest = Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
       }
       return segments;

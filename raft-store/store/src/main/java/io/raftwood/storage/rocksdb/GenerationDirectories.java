@@ -60,7 +60,7 @@ final class GenerationDirectories {
 
   Optional<Generation> newest(String group) throws IOException {
     List<Generation> complete = complete(group);
-    return complete.isEmpty() ? Optional.empty() : Optional.of(complete.get(complete.size() - 1));
+    return complete.isEmpty() ? Optional.empty() : Optional.of(complete.getLast());
   }
 
   /** Deletes what a crash left half built or half deleted: of one group, or of all. */

@@ -34,7 +34,7 @@ record UnwrittenStart(KeyRange covered, List<Row> rows) {
     if (below.get().size() < most && above.get().size() < most) {
       return Optional.of(new UnwrittenStart(range, rows));
     }
-    Bytes end = rows.get(rows.size() - 1).key();
+    Bytes end = rows.getLast().key();
     return rows.stream().filter(row -> row.value().isPresent()).count() < least
         ? Optional.empty()
         : Optional.of(new UnwrittenStart(upTo(range, backward, end), rows));

@@ -241,7 +241,7 @@ class ScoreIndexTest {
       if (next < separators.size() && below.get(i).compareTo(separators.get(next)) >= 0) {
         sums.add(0L);
       }
-      sums.set(sums.size() - 1, sums.get(sums.size() - 1) + weights.get(i));
+      sums.set(sums.size() - 1, sums.getLast() + weights.get(i));
     }
     return sums;
   }

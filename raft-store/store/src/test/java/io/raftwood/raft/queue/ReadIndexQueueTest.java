@@ -225,7 +225,7 @@ class ReadIndexQueueTest {
     delayed.join(LATER);
     assertThat(rounds).hasSize(2);
     clock.addAndGet(5_000_000);
-    alarms.get(alarms.size() - 1).run();
+    alarms.getLast().run();
     assertThat(rounds).as("the time is up").hasSize(3);
   }
 

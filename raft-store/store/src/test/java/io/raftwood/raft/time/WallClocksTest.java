@@ -79,7 +79,7 @@ class WallClocksTest {
     return new WallClocks(
             (address, kind, request, timeout) -> {
               calls.add(new CompletableFuture<>());
-              return calls.get(calls.size() - 1);
+              return calls.getLast();
             },
             () -> peers,
             () -> nanos)

@@ -30,7 +30,7 @@ class HistorySegmentsTest {
   private void append(SegmentedLog log, int entries, int bytes) throws IOException {
     for (int i = 0; i < entries; i++) {
       written.add(random.nextInt());
-      byte[] content = ByteBuffer.allocate(bytes).putInt(written.get(written.size() - 1)).array();
+      byte[] content = ByteBuffer.allocate(bytes).putInt(written.getLast()).array();
       log.append(written.size(), List.of(new LogItem(false, content)));
     }
   }

@@ -88,7 +88,7 @@ final class ImportSurvey {
     }
     previous = Optional.of(item);
     if (!item.isExpiredAt(System.currentTimeMillis())) {
-      Key key = batch.get(batch.size() - 1);
+      Key key = batch.getLast();
       key.bytes += item instanceof ImportItem.OfKey part ? DatabaseRoom.bytes(part, !key.live) : 0;
       key.live = true;
     }

@@ -50,7 +50,7 @@ record FollowedLibraries(
   }
 
   private void apply(List<Bytes> command) {
-    Bytes last = command.get(command.size() - 1);
+    Bytes last = command.getLast();
     switch (Arguments.lower(command.get(1))) {
       case "load" -> bring(List.of(last));
       case "delete" -> remove(name -> name.equals(last.toUtf8()));

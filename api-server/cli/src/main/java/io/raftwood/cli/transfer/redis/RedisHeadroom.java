@@ -117,7 +117,7 @@ public final class RedisHeadroom {
         runs.add(new ArrayList<>());
         left = budget();
       }
-      runs.get(runs.size() - 1).add(item);
+      runs.getLast().add(item);
       left -= bytes;
     }
     return runs;

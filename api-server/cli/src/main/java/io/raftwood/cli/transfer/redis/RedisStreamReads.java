@@ -140,7 +140,7 @@ final class RedisStreamReads {
   }
 
   private static Optional<StreamId> next(List<StreamPart> parts) {
-    return parts.isEmpty() ? Optional.empty() : parts.get(parts.size() - 1).place().id().next();
+    return parts.isEmpty() ? Optional.empty() : parts.getLast().place().id().next();
   }
 
   private long since(RedisReply idleMillis) {

@@ -165,6 +165,6 @@ record MetricSeries(long start, long step, List<List<NodeSample>> points) {
   }
 
   private static <T> T last(List<T> list) {
-    return list.get(list.size() - 1);
+    return list.getLast();
   }
 }

@@ -195,15 +195,13 @@ final class StatePages {
             return new Page(List.of(), Optional.of(from.behindTable()), Optional.of(found.place()));
           }
           List<TreeEntry> entries = page.entries();
-          boolean more =
-              page.more() && !isBehind(entries.get(entries.size() - 1).key(), filter.name());
+          boolean more = page.more() && !isBehind(entries.getLast().key(), filter.name());
           return new Page(
               entries.stream()
                   .filter(entry -> filter.takes(ChangeKind.TREE, from.table(), entry.key()))
                   .map(entry -> put(from.table(), entry, found.place()))
                   .toList(),
-              Optional.of(
-                  more ? from.behind(entries.get(entries.size() - 1).key()) : from.behindTable()),
+              Optional.of(more ? from.behind(entries.getLast().key()) : from.behindTable()),
               Optional.of(found.place()));
         });
   }

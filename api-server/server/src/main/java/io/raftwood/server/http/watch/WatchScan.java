@@ -352,7 +352,7 @@ final class WatchScan implements AutoCloseable {
 
   private void moveBehind(String group, List<Sent> changes) {
     if (!changes.isEmpty()) {
-      Sent last = changes.get(changes.size() - 1);
+      Sent last = changes.getLast();
       cursor = last.cursor();
       unfinished = last.change().more() ? Optional.of(group) : Optional.empty();
     }

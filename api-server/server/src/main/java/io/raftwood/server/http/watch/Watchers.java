@@ -166,7 +166,7 @@ final class Watchers {
         return;
       }
       changes.inc(sent.size());
-      long made = sent.get(sent.size() - 1).change().timeMillis();
+      long made = sent.getLast().change().timeMillis();
       if (made > 0) {
         delay.observe(Math.max(0, System.currentTimeMillis() - made) / MILLIS_PER_SECOND);
       }

@@ -211,7 +211,7 @@ public final class AuditedCommand {
 
   private void logLibraries(List<Bytes> arguments, String outcome) {
     String subcommand = Arguments.lower(arguments.get(1));
-    Bytes last = arguments.get(arguments.size() - 1);
+    Bytes last = arguments.getLast();
     String details =
         switch (subcommand) {
           case "load" -> AuditEvent.field("library", Bytes.utf8(Library.nameOf(last)));

@@ -83,7 +83,7 @@ public final class LoginCommands {
       throw new RedisSyntaxException(NO_PASSWORD);
     }
     Bytes user = named ? arguments.get(1) : Bytes.utf8(Session.DEFAULT_USER);
-    Credentials login = Credentials.of(user, arguments.get(arguments.size() - 1));
+    Credentials login = Credentials.of(user, arguments.getLast());
     return logIn(session, login, done -> out -> out.status("OK"));
   }
 

@@ -195,7 +195,7 @@ final class DataRequests {
       }
     }
     while (calls.size() > replies.size()) {
-      waiting.putBack(calls.remove(calls.size() - 1));
+      waiting.putBack(calls.removeLast());
     }
     List<RedisCommand> commands = calls.stream().map(call -> call.data().orElseThrow()).toList();
     CompletableFuture<Void> all = send(bundle, commands, replies);

@@ -201,7 +201,7 @@ public final class BloomCommands {
     BloomHeader header = BloomHeader.decode(found.detail());
     List<Layer> layers = header.layers();
     context.account().steps((long) BloomFilter.STEPS_PER_LAYER * layers.size());
-    Layer last = layers.get(layers.size() - 1);
+    Layer last = layers.getLast();
     List<RedisReply> all =
         List.of(
             new RedisReply.Status("Capacity"),

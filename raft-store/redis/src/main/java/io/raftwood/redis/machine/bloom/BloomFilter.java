@@ -136,10 +136,10 @@ final class BloomFilter {
     if (contains(probe)) {
       return Outcome.KNOWN;
     }
-    if (items >= layers.get(layers.size() - 1).itemsEnd() && !header.grow(layers)) {
+    if (items >= layers.getLast().itemsEnd() && !header.grow(layers)) {
       return Outcome.FULL;
     }
-    Layer layer = layers.get(layers.size() - 1);
+    Layer layer = layers.getLast();
     for (int number = 0; number < layer.hashes(); number++) {
       long bit = probe.bit(layer, number);
       Block block = block(blockOf(layer, bit));

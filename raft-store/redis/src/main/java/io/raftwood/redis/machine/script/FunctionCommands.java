@@ -65,13 +65,13 @@ public final class FunctionCommands {
         throw RedisSyntaxException.of("Unknown option given: " + Arguments.shown(option));
       }
     }
-    Library.nameOf(arguments.get(arguments.size() - 1));
+    Library.nameOf(arguments.getLast());
     return List.of();
   }
 
   private static RedisReply load(CommandContext context, Arguments arguments) {
     List<Bytes> rest = arguments.rest();
-    Bytes text = rest.get(rest.size() - 1);
+    Bytes text = rest.getLast();
     String name = Library.nameOf(text);
     Optional<Library> present = StoredLibraries.of(context).find(name);
     if (present.isPresent() && rest.size() == 1) {

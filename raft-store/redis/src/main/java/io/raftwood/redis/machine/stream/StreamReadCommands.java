@@ -172,7 +172,7 @@ public final class StreamReadCommands {
         group.assign(new Pending(group.name(), id, consumer, now, 1));
       }
     }
-    group.advance(ids.get(ids.size() - 1), entriesRead);
+    group.advance(ids.getLast(), entriesRead);
   }
 
   private boolean deliverAgain(StoredStream stream, StoredGroup group, Pending old) {

@@ -227,7 +227,7 @@ public final class ReplicaHistory implements SnapshotListener {
 
   private static Optional<BaseSnapshot> mostCrowded(List<Span> spans) {
     BaseSnapshot oldest = spans.get(0).base;
-    BaseSnapshot newest = spans.get(spans.size() - 1).base;
+    BaseSnapshot newest = spans.getLast().base;
     IntToDoubleFunction place =
         i ->
             spans.get(i).base.index() / (newest.index() - oldest.index() + 1.0)

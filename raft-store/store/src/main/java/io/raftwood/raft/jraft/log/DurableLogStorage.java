@@ -247,7 +247,7 @@ public final class DurableLogStorage implements LogStorage {
     if (!done) {
       return 0;
     }
-    LogEntry newest = entries.get(entries.size() - 1);
+    LogEntry newest = entries.getLast();
     memo.appended(onWritten.isPresent() ? LargeEntries.shown(newest) : newest);
     onWritten.ifPresent(written -> written.accept(entries));
     return entries.size();

@@ -57,8 +57,8 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
     in.setByte(start + MessageHead.SWITCHES, 0);
     super.decode(context, in, out);
     in.readerIndex(start + length + MessageHead.CHECKSUM_BYTES);
-    if (!out.isEmpty() && Padding.is(out.get(out.size() - 1))) {
-      out.remove(out.size() - 1);
+    if (!out.isEmpty() && Padding.is(out.getLast())) {
+      out.removeLast();
     }
   }
 

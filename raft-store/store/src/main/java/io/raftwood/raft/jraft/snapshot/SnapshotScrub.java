@@ -78,7 +78,7 @@ public final class SnapshotScrub implements AutoCloseable {
         return;
       }
       if (!unread.isEmpty()) {
-        String name = unread.remove(unread.size() - 1);
+        String name = unread.removeLast();
         withSnapshot(name, tablet -> readBytes.addAndGet(SnapshotManifest.verify(tablet, name)));
       }
       if (unread.isEmpty()) {

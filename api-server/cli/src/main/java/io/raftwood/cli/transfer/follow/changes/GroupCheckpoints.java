@@ -143,7 +143,7 @@ public final class GroupCheckpoints {
    * Applies {@code changes}, of which {@code group} has all keys, in as few steps as limits allow.
    */
   void commit(int group, List<SourceChange> changes) {
-    long end = changes.get(changes.size() - 1).end();
+    long end = changes.getLast().end();
     List<Bytes> call =
         new ArrayList<>(RespCodec.command("eval", SCRIPT, 1, keys.get(group), offset(group), end));
     for (SourceChange change : changes) {
