@@ -11,6 +11,7 @@ import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -202,10 +203,11 @@ final class TreeModel
     }
     List<TreeEntry> within = new ArrayList<>();
     NavigableMap<Bytes, Held> walk = query.reverse() ? tree.entries.descendingMap() : tree.entries;
-    int sign = query.reverse() ? -1 : 1;
+    Comparator<Bytes> order =
+        query.reverse() ? Comparator.reverseOrder() : Comparator.naturalOrder();
     walk.forEach((key, held) -> {
-      boolean started = query.from().isEmpty() || sign * key.compareTo(query.from()) > 0;
-      boolean ended = !query.to().isEmpty() && sign * key.compareTo(query.to()) > 0;
+      boolean started = query.from().isEmpty() || order.compare(key, query.from()) > 0;
+      boolean ended = !query.to().isEmpty() && order.compare(key, query.to()) > 0;
       if (started && !ended) {
         within.add(new TreeEntry(key, held.value));
       }

@@ -35,7 +35,7 @@ public final class SharedCluster implements ParameterResolver {
   public Cluster resolveParameter(ParameterContext parameter, ExtensionContext test) {
     test.getRoot()
         .getStore(Namespace.create(SharedCluster.class))
-        .getOrComputeIfAbsent("stop", key -> (AutoCloseable) SharedCluster::stop);
+        .computeIfAbsent("stop", key -> (AutoCloseable) SharedCluster::stop);
     return cluster(parameter.getParameter().getType() == ProcessCluster.class);
   }
 

@@ -141,6 +141,7 @@ public final class ChangeRing {
    * Completes when there is a change from {@code from} on, on the writing thread; at the latest
    * after {@code patience}.
    */
+  @SuppressWarnings("UndefinedEquals") // A future is found by its identity.
   public CompletableFuture<Void> news(ChangePosition from, Duration patience) {
     CompletableFuture<Void> news = new CompletableFuture<>();
     waiting.add(news);

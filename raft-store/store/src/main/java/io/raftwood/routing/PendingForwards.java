@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Checks on the forwarded requests that have no reply yet: a host that has died closes no
  * connection. They share one alarm, since setting one wakes the timer's thread. Thread-safe.
  */
+@SuppressWarnings("UndefinedEquals") // A future is found by its identity.
 final class PendingForwards {
   private static final long PERIOD_MILLIS = 50;
 

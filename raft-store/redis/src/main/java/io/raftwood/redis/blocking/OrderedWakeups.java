@@ -20,6 +20,7 @@ final class OrderedWakeups {
     allSent = allSent.thenCompose(sent -> wakeNow(call)).exceptionally(stopping -> null);
   }
 
+  @SuppressWarnings("UndefinedEquals") // A future is found by its identity.
   private CompletableFuture<Void> wakeNow(NodeWaits.Listener call) {
     CompletableFuture<Void> sent = new CompletableFuture<>();
     if (!call.woken(() -> sent.complete(null))) {

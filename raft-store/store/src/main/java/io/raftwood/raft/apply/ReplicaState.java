@@ -40,6 +40,7 @@ import java.util.function.Supplier;
  * A replica's applied state: its tablet, and what turns entries into it. Entries come from one
  * thread (the apply thread), queries from any.
  */
+@SuppressWarnings("ReferenceEquality") // An installed snapshot brings another tablet object.
 public final class ReplicaState implements AutoCloseable {
   /**
    * A round's changes are committed in pieces that take about this much working memory: after a

@@ -81,7 +81,7 @@ class GetsUnderCommitsTest {
   }
 
   private long readUntilEnd(Tablet tablet) {
-    Random random = new Random(Seeds.chosen() + Thread.currentThread().getId());
+    Random random = new Random(Seeds.chosen() + Thread.currentThread().threadId());
     long reads = 0;
     while (!ended.get()) {
       int number = random.nextInt(KEYS);

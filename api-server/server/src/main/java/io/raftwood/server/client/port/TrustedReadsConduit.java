@@ -55,6 +55,7 @@ final class TrustedReadsConduit extends AbstractStreamSourceConduit<StreamSource
     return checked(next.read(targets, offset, length));
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each handshake makes another session object.
   private long checked(long read) throws SSLException {
     SSLSession session = connection.getSslSession();
     if (read <= 0 || session == checked) {

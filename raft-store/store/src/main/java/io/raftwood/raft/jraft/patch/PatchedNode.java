@@ -31,7 +31,9 @@ import java.util.function.Supplier;
  * or one in its package, would have to follow each version.
  */
 public class PatchedNode extends NodeImpl {
+  @SuppressWarnings("this-escape") // It only keeps the node, and calls it after the start.
   private final LeaderConnection connection = new LeaderConnection(this);
+
   private final SplitVotes splitVotes;
   private final ReadConfirmation.Memory reads = new ReadConfirmation.Memory();
   private final Supplier<CompletableFuture<Void>> settled;
