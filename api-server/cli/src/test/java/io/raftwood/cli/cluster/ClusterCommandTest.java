@@ -184,6 +184,7 @@ class ClusterCommandTest {
 
   @ParameterizedTest
   @CsvSource(
+      quoteCharacter = '`',
       delimiter = '|',
       value = {
         "n1 | 'n1' is not NAME=HOST or NAME=HOST:HTTPPORT/RAFTPORT",

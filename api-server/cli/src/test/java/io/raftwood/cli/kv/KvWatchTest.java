@@ -212,6 +212,7 @@ class KvWatchTest {
           // One byte more is announced than comes where the answer is to break off.
           exchange.sendResponseHeaders(status, whole ? body.length == 0 ? -1 : 0 : body.length + 1);
           exchange.getResponseBody().write(body);
+          exchange.getResponseBody().flush();
           exchange.close();
         });
     server.start();

@@ -154,6 +154,7 @@ class ConfigLoaderTest {
 
   @ParameterizedTest
   @CsvSource(
+      quoteCharacter = '`',
       delimiter = '|',
       value = {
         "http.port=0 | http.port: '0' is out of range; allowed: 1..65535",
@@ -219,6 +220,7 @@ class ConfigLoaderTest {
 
   @ParameterizedTest
   @CsvSource(
+      quoteCharacter = '`',
       delimiter = '|',
       value = {
         "htpp: {port: 1} | :1: unknown key 'htpp'; did you mean 'http'?",

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 
 /** What functions do here and not in Redis: their limits, prices, rows and level. */
 class FunctionsTest {
+  /** What a transaction pays for looking up the limits of keys. */
+  private static final int LIMITS_ROW = 256;
+
   private static final RedisReply NOT_FOUND = RedisReply.Error.of("Function not found");
   private static final RedisReply ONE = new RedisReply.Number(1);
 
@@ -65,8 +68,9 @@ class FunctionsTest {
     long first = work("fcall", "cold", "0");
 
     assertThat(RedisMachine.scriptBytes()).isNotEqualTo(compiled);
-    assertThat(work("fcall", "cold", "0")).isEqualTo(first).isEqualTo(2363);
-    assertThat(work("function", "load", library("small", "", "return 1"))).isEqualTo(5766);
+    assertThat(work("fcall", "cold", "0")).isEqualTo(first).isEqualTo(LIMITS_ROW + 2363);
+    assertThat(work("function", "load", library("small", "", "return 1")))
+        .isEqualTo(LIMITS_ROW + 5766);
   }
 
   @Test
@@ -88,7 +92,7 @@ class FunctionsTest {
     load("f", "for i = 1, 999 do redis.register_function('f' .. i, redis.log) end", "");
 
     // Once to find it, and once to remove it.
-    assertThat(work("function", "delete", "f")).isEqualTo(14_892 + 2 * 1000 * 128);
+    assertThat(work("function", "delete", "f")).isEqualTo(LIMITS_ROW + 14_892 + 2 * 1000 * 128);
   }
 
   @Test
