@@ -137,7 +137,8 @@ class LoadCommandTest {
   void aPipelineSendsBeforeItIsAnswered() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Integer> requests =
-          CompletableFuture.supplyAsync(() -> requestsWithoutResponse(silent));
+          CompletableFuture.supplyAsync(
+              () -> requestsWithoutResponse(silent), Thread.ofPlatform().daemon()::start);
       int exit =
           new CommandLine(new LoadCommand())
               .setOut(new PrintWriter(out))

@@ -36,7 +36,8 @@ class WatchClientsTest {
             + "\r\n0\r\n\r\n";
     try (LoopbackServer server = new LoopbackServer(asked -> response);
         WatchClients watchers = new WatchClients(request, List.of(server.address()), 12, false)) {
-      CompletableFuture<Void> running = CompletableFuture.runAsync(watchers);
+      CompletableFuture<Void> running =
+          CompletableFuture.runAsync(watchers, Thread.ofPlatform().daemon()::start);
       while (watchers.lost() < 12) {
         LockSupport.parkNanos(1_000_000);
       }

@@ -165,7 +165,9 @@ class ChangeRingTest {
     AtomicBoolean done = new AtomicBoolean();
     List<CompletableFuture<Long>> readers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      readers.add(CompletableFuture.supplyAsync(() -> followUntil(done)));
+      readers.add(
+          CompletableFuture.supplyAsync(
+              () -> followUntil(done), Thread.ofPlatform().daemon()::start));
     }
     for (int i = 0; i < 200; i++) {
       put(200, 40);

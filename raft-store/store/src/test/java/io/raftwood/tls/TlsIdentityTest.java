@@ -132,7 +132,8 @@ class TlsIdentityTest {
       listener.setNeedClientAuth(true);
       listener.bind(new InetSocketAddress("127.0.0.1", 0));
       CompletableFuture<X509Certificate> accepted =
-          CompletableFuture.supplyAsync(() -> accept(listener));
+          CompletableFuture.supplyAsync(
+              () -> accept(listener), Thread.ofPlatform().daemon()::start);
       socket.connect(listener.getLocalSocketAddress());
       socket.startHandshake();
       // A server of TLS 1.3 looks at the client's certificate after the client's handshake.

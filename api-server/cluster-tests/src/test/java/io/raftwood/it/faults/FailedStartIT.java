@@ -36,7 +36,8 @@ class FailedStartIT {
       Files.writeString(cluster.node(0).data().resolve("tablets/meta@0/CURRENT"), "damaged");
       cluster.launch(0);
       CompletableFuture<Optional<HttpReply>> response =
-          CompletableFuture.supplyAsync(() -> askOnce(cluster, 0));
+          CompletableFuture.supplyAsync(
+              () -> askOnce(cluster, 0), Thread.ofPlatform().daemon()::start);
       assertThat(cluster.process(0).awaitExit(LIMIT)).isEqualTo(ServerMain.EXIT_FAULT);
       assertThat(response.join()).isEmpty();
       assertThat(cluster.node(0).logLines())
@@ -51,7 +52,8 @@ class FailedStartIT {
       int unknown = cluster.prepareNode(directory);
       cluster.launch(unknown);
       CompletableFuture<Optional<HttpReply>> response =
-          CompletableFuture.supplyAsync(() -> askOnce(cluster, unknown));
+          CompletableFuture.supplyAsync(
+              () -> askOnce(cluster, unknown), Thread.ofPlatform().daemon()::start);
       assertThat(cluster.process(unknown).awaitExit(LIMIT)).isEqualTo(ServerMain.EXIT_REFUSED);
       assertThat(response.join()).isEmpty();
       assertThat(cluster.node(unknown).logLines()).anyMatch(line -> line.contains("nodes add"));

@@ -94,12 +94,14 @@ class HashTagsTest {
   void noWriteIsLostWhileTheRuleChanges() throws IOException {
     redis.ask("DEL", "{zz}1");
     CompletableFuture<Void> changes =
-        CompletableFuture.runAsync(() -> {
-          for (int i = 0; i < 3; i++) {
-            run("admin hash-tags off");
-            run("admin hash-tags on");
-          }
-        });
+        CompletableFuture.runAsync(
+            () -> {
+              for (int i = 0; i < 3; i++) {
+                run("admin hash-tags off");
+                run("admin hash-tags on");
+              }
+            },
+            Thread.ofPlatform().daemon()::start);
     while (!changes.isDone()) {
       assertThat(redis.ask("INCR", "{zz}1")).isEqualTo(":1\r\n");
       assertThat(redis.ask("DEL", "{zz}1")).isEqualTo(":1\r\n");
@@ -237,9 +239,11 @@ class HashTagsTest {
         RespClient worker = inDatabase(4)) {
       worker.send("BLPOP b 0\r\n");
       CompletableFuture<Void> changes =
-          CompletableFuture.runAsync(() ->
-              Stream.of("pin 4 --slot 600", "unpin 4", "pin 4 --slot 1", "pin 4 --slot 600")
-                  .forEach(change -> run("admin databases " + change)));
+          CompletableFuture.runAsync(
+              () ->
+                  Stream.of("pin 4 --slot 600", "unpin 4", "pin 4 --slot 1", "pin 4 --slot 600")
+                      .forEach(change -> run("admin databases " + change)),
+              Thread.ofPlatform().daemon()::start);
       while (!changes.isDone()) {
         assertThat(app.ask("INCR", "a")).isEqualTo(":1\r\n");
         assertThat(app.ask("DEL", "a")).isEqualTo(":1\r\n");

@@ -190,7 +190,8 @@ class WireTest {
       server.store.hold();
       busy.send(RawClient.head("GET", "/put?key=a&val=x"));
       TestServer.await("it is with the store", () -> server.store.heldCount() == 1);
-      CompletableFuture<Boolean> stopping = CompletableFuture.supplyAsync(() -> stop(server));
+      CompletableFuture<Boolean> stopping =
+          CompletableFuture.supplyAsync(() -> stop(server), Thread.ofPlatform().daemon()::start);
       TestServer.await("no new connections", () -> refusesConnections(server.port()));
       assertThat(stopping.isDone()).isFalse();
       server.store.letGo();

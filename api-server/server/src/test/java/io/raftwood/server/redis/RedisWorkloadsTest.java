@@ -67,7 +67,8 @@ class RedisWorkloadsTest {
       List<CompletableFuture<Void>> clients = new ArrayList<>();
       for (int number = 0; number < CLIENTS; number++) {
         Workload.Client client = workload.client(endpoints, number);
-        clients.add(CompletableFuture.runAsync(() -> work(client)));
+        clients.add(
+            CompletableFuture.runAsync(() -> work(client), Thread.ofPlatform().daemon()::start));
       }
       clients.forEach(CompletableFuture::join);
       workload.finish(endpoints);

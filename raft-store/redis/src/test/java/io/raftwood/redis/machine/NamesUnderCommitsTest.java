@@ -101,7 +101,9 @@ class NamesUnderCommitsTest {
       write(replica, "set n v");
       List<CompletableFuture<Void>> readers = new ArrayList<>();
       for (int i = 0; i < READERS; i++) {
-        readers.add(CompletableFuture.runAsync(() -> read(replica, ended, replies)));
+        readers.add(
+            CompletableFuture.runAsync(
+                () -> read(replica, ended, replies), Thread.ofPlatform().daemon()::start));
       }
       for (int i = 0; i < COMMITS && readers.stream().noneMatch(CompletableFuture::isDone); i++) {
         write(replica, i % 2 == 0 ? "sunionstore n s" : "set n v");

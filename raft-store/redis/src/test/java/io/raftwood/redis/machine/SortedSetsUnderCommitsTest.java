@@ -75,12 +75,14 @@ class SortedSetsUnderCommitsTest {
       List<CompletableFuture<Void>> readers = new ArrayList<>();
       for (int i = 0; i < 2; i++) {
         readers.add(
-            CompletableFuture.runAsync(() -> {
-              while (!ended.get()) {
-                read(replica);
-                replies.incrementAndGet();
-              }
-            }));
+            CompletableFuture.runAsync(
+                () -> {
+                  while (!ended.get()) {
+                    read(replica);
+                    replies.incrementAndGet();
+                  }
+                },
+                Thread.ofPlatform().daemon()::start));
       }
       for (int i = SIZE; i < SIZE + COMMITS; i++) {
         write(replica, "zadd z " + i + " m" + i, "zrem z m" + (i - SIZE));

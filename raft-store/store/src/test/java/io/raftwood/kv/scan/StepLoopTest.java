@@ -50,9 +50,11 @@ class StepLoopTest {
     assertThat(
             catchThrowable(() ->
                 StepLoop.run(() ->
-                        CompletableFuture.supplyAsync(() -> {
-                          throw failure;
-                        }))
+                        CompletableFuture.supplyAsync(
+                            () -> {
+                              throw failure;
+                            },
+                            Thread.ofPlatform().daemon()::start))
                     .join()))
         .hasCause(failure);
   }

@@ -144,13 +144,17 @@ class CacheDirectoryTest {
         CacheDirectory.Owner living =
             new CacheDirectory.Owner("n" + i, owner.incarnation(), "b", parent);
         nodes.add(
-            CompletableFuture.runAsync(() -> {
-              CacheDirectory.sweep(parent);
-              try (CacheDirectory opened = CacheDirectory.open(mine, living)) {
-                String first = incarnations.computeIfAbsent(mine, path -> opened.incarnation());
-                assertThat(opened.incarnation()).as("a live node's cache stays").isEqualTo(first);
-              }
-            }));
+            CompletableFuture.runAsync(
+                () -> {
+                  CacheDirectory.sweep(parent);
+                  try (CacheDirectory opened = CacheDirectory.open(mine, living)) {
+                    String first = incarnations.computeIfAbsent(mine, path -> opened.incarnation());
+                    assertThat(opened.incarnation())
+                        .as("a live node's cache stays")
+                        .isEqualTo(first);
+                  }
+                },
+                Thread.ofPlatform().daemon()::start));
       }
       CompletableFuture.allOf(nodes.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
       for (int i = 0; i < 8; i++) {

@@ -82,7 +82,8 @@ class RaftPortTest {
       JRaftRuntime port = new JRaftRuntime(closing);
       port.start();
       CompletableFuture<List<Socket>> connected =
-          CompletableFuture.supplyAsync(() -> connectUntilRefused(closing));
+          CompletableFuture.supplyAsync(
+              () -> connectUntilRefused(closing), Thread.ofPlatform().daemon()::start);
       port.close();
       for (Socket socket : connected.join()) {
         try (socket) {

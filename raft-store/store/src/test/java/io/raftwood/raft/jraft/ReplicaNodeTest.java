@@ -32,6 +32,7 @@ class ReplicaNodeTest {
   }
 
   private static <T> T elsewhere(Supplier<T> question) throws Exception {
-    return CompletableFuture.supplyAsync(question).get(1, TimeUnit.MINUTES);
+    return CompletableFuture.supplyAsync(question, Thread.ofPlatform().daemon()::start)
+        .get(1, TimeUnit.MINUTES);
   }
 }

@@ -73,7 +73,9 @@ class SnapshotCopyTest {
     Scheduler scheduler =
         proxy(
             Scheduler.class,
-            (method, arguments) -> CompletableFuture.runAsync((Runnable) arguments[0]));
+            (method, arguments) ->
+                CompletableFuture.runAsync(
+                    (Runnable) arguments[0], Thread.ofPlatform().daemon()::start));
     RaftClientService leader =
         proxy(
             RaftClientService.class,
@@ -109,7 +111,8 @@ class SnapshotCopyTest {
       asked.add(request.getFilename());
     }
     Status status = contents ? Status.OK() : new Status(RaftError.ENOENT, "Fail to find reader=7");
-    return CompletableFuture.runAsync(() -> closure.run(status));
+    return CompletableFuture.runAsync(
+        () -> closure.run(status), Thread.ofPlatform().daemon()::start);
   }
 
   private ByteString contents() {

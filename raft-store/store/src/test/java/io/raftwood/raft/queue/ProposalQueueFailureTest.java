@@ -256,7 +256,9 @@ class ProposalQueueFailureTest {
     CountDownLatch replied = new CountDownLatch(1);
     RecordingSink waiting =
         new RecordingSink(outcome -> {
-          CompletableFuture.runAsync(() -> outcome.failed(new OutcomeUnknownException("elsewhere")))
+          CompletableFuture.runAsync(
+                  () -> outcome.failed(new OutcomeUnknownException("elsewhere")),
+                  Thread.ofPlatform().daemon()::start)
               .join();
           replied.countDown();
         });

@@ -199,7 +199,7 @@ class CacheMissTest {
     AtomicInteger lookups = new AtomicInteger();
     disk.listen((reads, nanos) -> {
       lookups.incrementAndGet();
-      CompletableFuture.runAsync(this::overwrite).join();
+      CompletableFuture.runAsync(this::overwrite, Thread.ofPlatform().daemon()::start).join();
     });
     assertThat(tablet.get(key(0))).contains(key(0));
     assertThat(tablet.get(key(0))).contains(key(1));

@@ -43,7 +43,9 @@ class GetsUnderCommitsTest {
         Tablet tablet = store.open("g");
         Tablet other = store.open("h")) {
       List<CompletableFuture<Long>> readers =
-          Stream.generate(() -> CompletableFuture.supplyAsync(() -> readUntilEnd(tablet)))
+          Stream.generate(() ->
+                  CompletableFuture.supplyAsync(
+                      () -> readUntilEnd(tablet), Thread.ofPlatform().daemon()::start))
               .limit(READERS)
               .toList();
       try {

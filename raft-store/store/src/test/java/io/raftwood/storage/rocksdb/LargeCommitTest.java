@@ -52,7 +52,10 @@ class LargeCommitTest {
               lengths.addAll(
                   read(rows, range -> new RocksDbCursor(db, shared.reading(), range, false)));
       rows.commit(new Put(Bytes.of(1), () -> {}));
-      rows.commit(new Put(LARGE, () -> CompletableFuture.runAsync(read).join()));
+      rows.commit(
+          new Put(
+              LARGE,
+              () -> CompletableFuture.runAsync(read, Thread.ofPlatform().daemon()::start).join()));
       assertThat(lengths).containsOnly(1, LARGE.length());
       read.run();
       assertThat(lengths).isSorted();

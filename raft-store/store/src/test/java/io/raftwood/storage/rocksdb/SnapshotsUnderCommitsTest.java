@@ -50,12 +50,14 @@ class SnapshotsUnderCommitsTest {
       List<CompletableFuture<Void>> readers = new ArrayList<>();
       for (int i = 0; i < READERS; i++) {
         readers.add(
-            CompletableFuture.runAsync(() -> {
-              while (!ended.get()) {
-                read(tablet, committed.get());
-                snapshots.incrementAndGet();
-              }
-            }));
+            CompletableFuture.runAsync(
+                () -> {
+                  while (!ended.get()) {
+                    read(tablet, committed.get());
+                    snapshots.incrementAndGet();
+                  }
+                },
+                Thread.ofPlatform().daemon()::start));
       }
       for (long number = 1; number <= COMMITS; number++) {
         commit(tablet, number);

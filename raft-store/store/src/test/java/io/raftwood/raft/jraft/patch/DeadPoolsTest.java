@@ -39,11 +39,13 @@ class DeadPoolsTest {
     PeerClient client = new PeerClient();
     client.startup();
     CompletableFuture<Void> dialer =
-        CompletableFuture.runAsync(() -> {
-          while (!port.isClosed()) {
-            once(attempt, client, address);
-          }
-        });
+        CompletableFuture.runAsync(
+            () -> {
+              while (!port.isClosed()) {
+                once(attempt, client, address);
+              }
+            },
+            Thread.ofPlatform().daemon()::start);
     try (port) {
       assertThatCode(() -> hangUp(port)).as("waiting for a connection").doesNotThrowAnyException();
     } finally {

@@ -35,7 +35,10 @@ class PeerClientTest {
       try (Socket peer = port.accept()) {
         // As a sender does that finds it broken before the network thread has cleaned up.
         Channel channel = connection.getChannel();
-        Runnable closeElsewhere = () -> CompletableFuture.runAsync(connection::close).join();
+        Runnable closeElsewhere =
+            () ->
+                CompletableFuture.runAsync(connection::close, Thread.ofPlatform().daemon()::start)
+                    .join();
         channel.closeFuture().addListener(closed -> channel.eventLoop().execute(closeElsewhere));
         client.invokeWithCallback(connection, ping, response, Integer.MAX_VALUE);
         assertThat(peer.getInputStream().read()).isNotNegative();
@@ -70,7 +73,9 @@ class PeerClientTest {
       Executor network = client.getConnection(address, 60_000).getChannel().eventLoop();
       Runnable both =
           () -> {
-            CompletableFuture.runAsync(() -> append(client, address, "first")).join();
+            CompletableFuture.runAsync(
+                    () -> append(client, address, "first"), Thread.ofPlatform().daemon()::start)
+                .join();
             append(client, address, "second");
           };
       CompletableFuture.runAsync(both, network).join();

@@ -68,7 +68,10 @@ class ReadConfirmationTest {
     Lock lock = new PrivateField<Lock>(NodeImpl.class, "writeLock").of(leader.node);
     lock.lock();
     try {
-      assertThat(CompletableFuture.supplyAsync(() -> leader.confirmsAtOnceFor('b')).join())
+      assertThat(
+              CompletableFuture.supplyAsync(
+                      () -> leader.confirmsAtOnceFor('b'), Thread.ofPlatform().daemon()::start)
+                  .join())
           .isEmpty();
     } finally {
       lock.unlock();

@@ -93,18 +93,20 @@ class ChecksummedSnapshotsTest {
   void aSnapshotThatIsReplacedWhileItIsOpenedIsNoDamage() throws IOException {
     AtomicBoolean ended = new AtomicBoolean();
     CompletableFuture<Integer> opening =
-        CompletableFuture.supplyAsync(() -> {
-          int opened = 0;
-          while (!ended.get()) {
-            try (SnapshotReader reader = storage.open()) {
-              assertThat(reader).isNotNull();
-              opened++;
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          }
-          return opened;
-        });
+        CompletableFuture.supplyAsync(
+            () -> {
+              int opened = 0;
+              while (!ended.get()) {
+                try (SnapshotReader reader = storage.open()) {
+                  assertThat(reader).isNotNull();
+                  opened++;
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              }
+              return opened;
+            },
+            Thread.ofPlatform().daemon()::start);
     for (int i = 1; i <= 500 && !opening.isDone(); i++) {
       save(INDEX + i);
     }
