@@ -2,7 +2,8 @@
 const assert = require('node:assert/strict');
 const { promisify } = require('node:util');
 const { createKeyv } = require('@keyv/redis');
-const { RedisStore } = require('connect-redis');
+// It exports only to "import", which ignores NODE_PATH.
+const { RedisStore } = require(`${process.env.NODE_PATH}/connect-redis/dist/connect-redis.js`);
 const Redis = require('ioredis');
 const { RateLimiterRedis } = require('rate-limiter-flexible');
 const { createClient } = require('redis');
