@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "Creates the JVM's AOT cache, which halves the CPU time of later starts.",
       "Runs two temporary nodes under load for 90 seconds, and saves the loaded classes and the"
           + " JIT's method profiles, so nodes also reach full speed sooner.",
-      "Run it once after an installation or upgrade; it needs 60 MB."
+      "Run it once after an installation or upgrade; it needs 80 MB."
     })
 public final class ClassDataCommand implements Callable<Integer> {
   private final CliContext context;
