@@ -40,7 +40,6 @@ import java.util.function.Supplier;
  * A replica's applied state: its tablet, and what turns entries into it. Entries come from one
  * thread (the apply thread), queries from any.
  */
-@SuppressWarnings("ReferenceEquality") // An installed snapshot brings another tablet object.
 public final class ReplicaState implements AutoCloseable {
   /**
    * A round's changes are committed in pieces that take about this much working memory: after a
@@ -192,7 +191,7 @@ public final class ReplicaState implements AutoCloseable {
     while (true) {
       Tablet tablet = view.tablet;
       StorageSnapshot moment = held.hold(tablet.snapshot());
-      if (tablet == view.tablet) {
+      if (isCurrent(tablet)) {
         return moment;
       }
       // A snapshot was installed meanwhile and may not have seen this one to release it.
@@ -266,12 +265,17 @@ public final class ReplicaState implements AutoCloseable {
           return result;
         }
       } catch (RuntimeException e) {
-        if (now.tablet == view.tablet && hasRulesOf(now)) {
+        if (isCurrent(now.tablet) && hasRulesOf(now)) {
           throw e;
         }
       }
       // A snapshot was installed meanwhile, or level or slots changed: rows may have moved.
     }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An installed snapshot brings another tablet object.
+  private boolean isCurrent(Tablet tablet) {
+    return tablet == view.tablet;
   }
 
   /**
@@ -285,7 +289,7 @@ public final class ReplicaState implements AutoCloseable {
       try {
         return reader.apply(tablet);
       } catch (TabletClosedException e) {
-        if (tablet == view.tablet) {
+        if (isCurrent(tablet)) {
           throw e;
         }
         // A snapshot was installed meanwhile.
@@ -307,7 +311,7 @@ public final class ReplicaState implements AutoCloseable {
         return new ChangeSource.Moment(
             result, position.revision(), OwnershipRow.read(moment).epoch());
       } catch (RuntimeException e) {
-        if (now.tablet == view.tablet) {
+        if (isCurrent(now.tablet)) {
           throw e;
         }
         // A snapshot was installed meanwhile.
