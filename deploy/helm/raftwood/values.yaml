@@ -102,7 +102,7 @@ auth:
     # A Secret with the key "password". Empty = RELEASE-app is generated; but with auth.secret, there is no such user.
     secret: ""
 
-# Either of these turns on TLS on all ports. Choose before the installation.
+# Either of these turns on TLS on all ports. An installation needs one of them, or settings.insecure: true.
 tls:
   # A Secret with ca.crt, and POD.crt and POD.key for each pod.
   secret: ""

@@ -16,6 +16,7 @@ HOSTS = [f"db-{number}.db-nodes.default.svc.cluster.local" for number in range(4
 WRITES_MAX = 20_000
 # Both only save CPU time.
 THRIFT = "--set=settings.auth.iterations=1000,settings.node.warm-up=0s"
+INSECURE = "--set=settings.insecure=true"
 
 
 def password(secret: str) -> str:
@@ -134,14 +135,17 @@ class Release:
         run("kubectl", "create", "secret", "generic", "db-tls", f"--from-file={self.ca}", *files)
 
     def install(self) -> None:
-        values = [THRIFT]
+        assert "settings.insecure=true" in attempt("helm", "install", "db", CHART, THRIFT).stderr
+        values = [THRIFT, "--set=tls.secret=db-tls" if self.ca else INSECURE]
         if self.ca:
             self.create_certificates()
-            values += ["--set", "tls.secret=db-tls"]
         run("helm", "lint", "--strict", CHART, *values)
         rendered = run("helm", "template", "db", CHART, *values)
         run("kubectl", "apply", "--dry-run=server", "--validate=strict", "-f", "-", stdin=rendered)
         self.helm("install", "db", CHART, *values)
+        # An upgrade that omits the choice keeps a cluster without TLS, and does not take TLS from one that has it.
+        omitted = attempt("helm", "upgrade", "db", CHART, THRIFT, "--dry-run=server")
+        assert (omitted.returncode != 0) == bool(self.ca), omitted.stderr
         passed("helm lint --strict; the API server accepts the chart; three pods are ready")
 
     def roll(self) -> None:

@@ -5,7 +5,7 @@ import os
 import signal
 from pathlib import Path
 
-from chart import CHART, HOSTS, THRIFT, Release, await_rollout, password
+from chart import CHART, HOSTS, INSECURE, THRIFT, Release, await_rollout, password
 from kubernetes import api
 from runtime import Lab, attempt, passed, run, until
 
@@ -65,9 +65,9 @@ def upgrade(lab: Lab) -> None:
 
 def repair(lab: Lab) -> None:
     release = Release(lab, tls=False)
-    assert attempt("helm", "install", "db", CHART, THRIFT, WRONG_IMAGE, "--timeout=10s").returncode != 0
+    assert attempt("helm", "install", "db", CHART, THRIFT, INSECURE, WRONG_IMAGE, "--timeout=10s").returncode != 0
     assert not api("pods/db-0")
-    release.helm("upgrade", "db", CHART, THRIFT)
+    release.helm("upgrade", "db", CHART, THRIFT, INSECURE)
     assert release.redis(HOSTS[0], "--pass", password("db-app"), "set", "kept", 1) == ["OK"]
     passed("helm upgrade repaired an installation with a wrong image name; a password alone logs in")
 
@@ -112,7 +112,7 @@ def recover(release: Release) -> None:
 
 def synchronize(*values: str) -> bool:
     """As Argo CD: renders without the cluster, runs the hook, and applies the rest if that succeeds."""
-    objects = run("helm", "template", "db", CHART, THRIFT, "--set=replicas=1", *values).split("\n---\n")
+    objects = run("helm", "template", "db", CHART, THRIFT, INSECURE, "--set=replicas=1", *values).split("\n---\n")
     (hook,) = (text for text in objects if "helm.sh/hook:" in text)
     objects.remove(hook)
     run("kubectl", "replace", "--force", "-f", "-", stdin=hook)

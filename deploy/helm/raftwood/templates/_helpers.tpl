@@ -45,6 +45,23 @@ app.kubernetes.io/component: node
 {{- if or .Values.tls.secret .Values.tls.issuerRef }}true{{ end }}
 {{- end }}
 
+{{- define "raftwood.tlsChoice" -}}
+{{- $name := include "raftwood.name" . }}
+{{- $nodes := list }}
+{{- $files := list "--from-file=pki/client/ca.crt" }}
+{{- range $pod := include "raftwood.pods" . | splitList " " }}
+{{- $nodes = append $nodes (printf "%s=%s.%s" $pod $pod (include "raftwood.domain" $)) }}
+{{- range list "crt" "key" }}{{ $files = append $files (printf "--from-file=%s.%s=pki/nodes/%s/node.%s" $pod . $pod .) }}{{ end }}
+{{- end -}}
+without TLS, whoever reaches port 9082 of a pod can change all data. Make certificates, and set tls.secret={{ $name }}-tls:
+
+  raftwood cluster new --out pki --nodes {{ join "," $nodes }}
+  kubectl -n {{ .Release.Namespace }} create secret generic {{ $name }}-tls {{ join " " $files }}
+
+With cert-manager, set tls.issuerRef.name instead. To do without TLS, or to keep a cluster that has none, set
+settings.insecure=true. A running cluster cannot change between the two.
+{{- end }}
+
 {{- define "raftwood.scheme" }}{{ if include "raftwood.tls" . }}https{{ else }}http{{ end }}{{ end }}
 {{- define "raftwood.httpPort" }}{{ if include "raftwood.tls" . }}8443{{ else }}8082{{ end }}{{ end }}
 {{- define "raftwood.adminSecret" }}{{ .Values.auth.secret | default (printf "%s-admin" (include "raftwood.name" .)) }}{{ end }}

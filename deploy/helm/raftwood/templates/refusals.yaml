@@ -30,6 +30,16 @@
 {{- if eq ((.Values.auth.app).user | toString) "admin" }}
 {{- fail "auth.app.user cannot be admin: that user has a Secret of its own" }}
 {{- end }}
+{{- if not (include "raftwood.tls" .) }}
+{{- $insecure := get (.Values.settings | default dict) "insecure" | toString }}
+{{- /* A release that already runs without TLS needs no choice. Without a cluster to ask, an upgrade counts as one. */}}
+{{- $installed := get ((lookup "v1" "ConfigMap" .Release.Namespace $name).data | default dict) "raftwood.yaml" }}
+{{- $plain := or (contains "insecure: true" $installed) (not (lookup "v1" "ConfigMap" .Release.Namespace "")) }}
+{{- $stays := and .Release.IsUpgrade $plain (ne $insecure "false") }}
+{{- if not (or (eq $insecure "true") $stays) }}
+{{- fail (include "raftwood.tlsChoice" .) }}
+{{- end }}
+{{- end }}
 {{- if and (ne .Values.service.type "ClusterIP") (not (include "raftwood.tls" .)) }}
 {{- fail "a service.type other than ClusterIP needs TLS: passwords would leave the cluster unencrypted" }}
 {{- end }}

@@ -63,7 +63,7 @@ final class BackupRecipe {
   String chartJob(String endpoints) throws Exception {
     Files.writeString(home.resolve("values.yaml"), block("rcloneImage:"));
     run(
-        "helm template db '%s/deploy/helm/raftwood' -f values.yaml -s templates/backup.yaml >job.yaml"
+        "helm template db '%s/deploy/helm/raftwood' --is-upgrade -f values.yaml -s templates/backup.yaml >job.yaml"
             .formatted(REPOSITORY));
     Object rendered = new Yaml().load(Files.readString(home.resolve("job.yaml")));
     JSONObject part = JSON.parseObject(JSON.toJSONString(rendered));
