@@ -1,8 +1,10 @@
 package io.raftwood.cli;
 
+import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,8 @@ final class TerminalLines implements ShellLines {
     if (history.isPresent()) {
       Path file = history.get();
       Files.createDirectories(file.toAbsolutePath().getParent());
+      // The history has the values that were typed.
+      PrivateFiles.open(file, StandardOpenOption.APPEND).close();
       builder.variable(LineReader.HISTORY_FILE, file);
     }
     return new TerminalLines(terminal, builder.build());

@@ -1,5 +1,6 @@
 package io.raftwood.cli.backup;
 
+import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -37,8 +38,7 @@ public final class PartialFile {
   /** Like {@link #open}; empty if another command has the lock. */
   public static Optional<FileChannel> tryOpen(Path partial) throws IOException {
     FileChannel channel =
-        FileChannel.open(
-            partial, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        PrivateFiles.open(partial, StandardOpenOption.READ, StandardOpenOption.WRITE);
     // If the name is gone, this may be the file that the lock's last holder has just completed.
     if (lock(channel, false) == Use.WRITTEN || Files.notExists(partial)) {
       channel.close();

@@ -5,10 +5,12 @@ import io.raftwood.cluster.ClusterFields;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.DirectoryLock;
 import io.raftwood.storage.DurableFiles;
+import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -65,7 +67,7 @@ public final class CacheDirectory implements AutoCloseable {
    */
   public static CacheDirectory open(Path directory, Owner owner) {
     try {
-      Files.createDirectories(directory);
+      PrivateFiles.directory(directory);
       FileChannel lock =
           lock(directory)
               .orElseThrow(() ->
@@ -119,8 +121,8 @@ public final class CacheDirectory implements AutoCloseable {
     try {
       Optional<List<String>> lines = lines(child);
       return lines.isPresent() && !Files.exists(Path.of(value(lines.get(), "data").orElse("/")));
-    } catch (NoSuchFileException e) {
-      // Another node has just emptied it.
+    } catch (NoSuchFileException | AccessDeniedException e) {
+      // Another node has just emptied it, or it is another user's.
       return false;
     }
   }

@@ -5,6 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.level.LevelFile;
 import io.raftwood.storage.DurableFiles;
+import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -51,8 +52,8 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
    * Locks {@code directory}, creating it if need be, and counts a start of the node called {@code
    * name}. A directory without identity gets a new incarnation.
    *
-   * @param stateEntries names in the directory that only a node with an identity creates: if one is
-   *     there and the identity is not, the directory is refused
+   * @param stateEntries the subdirectories for data, which are made private. If one is there and
+   *     the identity is not, the directory is refused
    * @throws DataDirectoryException when another process holds it, when it belongs to another node,
    *     or when the identity is missing or damaged
    * @throws BuildTooOldException when its cluster has a feature level that this build does not know
@@ -72,10 +73,20 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
       DataDirectory opened =
           new DataDirectory(directory, lock, new IdentityFile.Content(next, level));
       opened.save(next);
+      // The directory itself may be a mount point or a home, whose mode is its owner's choice.
+      stateEntries.forEach(entry -> makePrivate(directory.resolve(entry)));
       return opened;
     } catch (DataDirectoryException e) {
       closeQuietly(lock, e);
       throw e;
+    }
+  }
+
+  private static void makePrivate(Path entry) {
+    try {
+      PrivateFiles.directory(entry);
+    } catch (IOException e) {
+      throw new DataDirectoryException("cannot create " + IoErrors.describe(entry, e), e);
     }
   }
 

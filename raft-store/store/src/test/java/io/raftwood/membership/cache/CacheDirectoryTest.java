@@ -8,6 +8,7 @@ import io.raftwood.membership.join.DataDirectoryException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -162,5 +163,12 @@ class CacheDirectoryTest {
         assertThat(parent.resolve("mine-" + i).resolve("identity")).exists();
       }
     }
+  }
+
+  @Test
+  void onlyItsOwnerCanEnterIt() throws IOException {
+    use(owner);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory())))
+        .isEqualTo("rwx------");
   }
 }

@@ -9,6 +9,7 @@ import io.raftwood.level.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -172,5 +173,18 @@ class DataDirectoryTest {
 
   private DataDirectory open(String name) {
     return DataDirectory.open(directory, name, List.of("groups"));
+  }
+
+  @Test
+  void dataThatAnEarlierReleaseLeftOpenBecomesPrivate(@TempDir Path data) throws IOException {
+    DataDirectory.open(data, "n1", List.of()).close();
+    Files.createDirectory(data.resolve("old"));
+    Files.setPosixFilePermissions(
+        data.resolve("old"), PosixFilePermissions.fromString("rwxr-xr-x"));
+    DataDirectory.open(data, "n1", List.of("old", "new")).close();
+    for (String entry : List.of("old", "new")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(entry))))
+          .isEqualTo("rwx------");
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.transfer.item.ItemLines;
 import io.raftwood.json.JsonWriter;
+import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -36,7 +37,7 @@ public final class LeftOutKeys implements AutoCloseable {
   public LeftOutKeys(Path state) {
     file = state.resolveSibling(state.getFileName() + ".left-out");
     try {
-      channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      channel = PrivateFiles.open(file, StandardOpenOption.APPEND);
       if (channel.tryLock() == null) {
         channel.close();
         throw new CommandFailedException(

@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -52,7 +53,7 @@ public record TransferState(Path file) {
   private void save(JSONObject state, boolean durably) {
     try {
       Path next = file.resolveSibling(file.getFileName() + ".next");
-      Files.writeString(next, JSON.toJSONString(state) + "\n");
+      PrivateFiles.write(next, JSON.toJSONString(state) + "\n");
       if (durably) {
         sync(next);
       }
