@@ -1,5 +1,5 @@
 ---
-# While a cluster has no users, a node takes the first one from its own machine without a password.
+# While a cluster has no users, a node takes the first one from whoever can read its data directory, as root can.
 - name: Ask whether the user may ask
   ansible.builtin.command:
     argv:

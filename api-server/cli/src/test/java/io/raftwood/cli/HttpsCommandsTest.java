@@ -28,7 +28,7 @@ class HttpsCommandsTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = RunningEndpoint.encrypted();
+    node = RunningEndpoint.encrypted(dir);
     url = "https://" + node.address();
     Path password = Files.writeString(dir.resolve("password"), "secret");
     CliRun first = run("user add anna --new-password-file " + password + " -e " + url, "--ca", CA);

@@ -4,6 +4,7 @@ import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -36,5 +37,16 @@ public record PlainHttp(Cluster cluster) {
     byte[] pair = credentials.getBytes(StandardCharsets.UTF_8);
     String value = "Basic " + Base64.getEncoder().encodeToString(pair);
     return List.of(new HttpReply.Header("Authorization", value));
+  }
+
+  /** Creates the first user at node 0, with its setup token; returns the status. */
+  public int addFirstUser(String query, String password) throws IOException {
+    String target = "/admin/users/put?" + query;
+    int status = status(0, "POST", target, "", password);
+    if (status != 403) {
+      return status;
+    }
+    String token = Files.readString(cluster.node(0).data().resolve("setup-token"));
+    return status(0, "POST", target + "&token=" + token, "", password);
   }
 }

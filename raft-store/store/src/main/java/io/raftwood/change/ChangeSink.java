@@ -27,7 +27,7 @@ public interface ChangeSink {
         }
 
         @Override
-        public void message(Message.Scope scope, Bytes channel, Bytes payload) {
+        public void message(Message.Scope scope, int databases, Bytes channel, Bytes payload) {
           // nothing to do
         }
 
@@ -75,9 +75,10 @@ public interface ChangeSink {
   /**
    * A command publishes a message.
    *
+   * @param databases as {@link Message#databases}
    * @param payload up to {@link Message#PAYLOAD_BYTES_MAX}
    */
-  void message(Message.Scope scope, Bytes channel, Bytes payload);
+  void message(Message.Scope scope, int databases, Bytes channel, Bytes payload);
 
   /** The sink of a Redis database other than 0. It has events, but no records to watch. */
   default ChangeSink inDatabase(int database) {

@@ -25,8 +25,8 @@ record DatabaseSink(int database, ChangeSink group) implements ChangeSink {
   }
 
   @Override
-  public void message(Message.Scope scope, Bytes channel, Bytes payload) {
-    group.message(scope, channel, payload);
+  public void message(Message.Scope scope, int databases, Bytes channel, Bytes payload) {
+    group.message(scope, databases, channel, payload);
   }
 
   @Override

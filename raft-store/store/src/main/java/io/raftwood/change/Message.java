@@ -3,8 +3,13 @@ package io.raftwood.change;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** A published message. It is not stored in a row, only in the log and the ring of events. */
-public record Message(Scope scope, Bytes channel, Bytes payload, ChangePosition next)
+/**
+ * A published message. It is not stored in a row, only in the log and the ring of events.
+ *
+ * @param databases a bit for each Redis database that its publisher stands for; 0 if that is
+ *     unknown
+ */
+public record Message(Scope scope, int databases, Bytes channel, Bytes payload, ChangePosition next)
     implements Event {
   /** The longest payload. */
   public static final int PAYLOAD_BYTES_MAX = 8 << 20;
@@ -25,14 +30,15 @@ public record Message(Scope scope, Bytes channel, Bytes payload, ChangePosition 
   static Message of(Change change) {
     return new Message(
         SCOPES.get((int) change.version()),
+        (int) change.expiryMillis(),
         change.name(),
         change.value().orElseThrow(),
         change.next());
   }
 
-  static ChangeLayout.Content content(Scope scope, Bytes channel, Bytes payload) {
+  static ChangeLayout.Content content(Scope scope, int databases, Bytes channel, Bytes payload) {
     ChangeTarget what = new ChangeTarget(ChangeKind.MESSAGE, Bytes.EMPTY, channel);
-    return new ChangeLayout.Content(what, SCOPES.indexOf(scope), 0, payload, 0);
+    return new ChangeLayout.Content(what, SCOPES.indexOf(scope), databases, payload, 0);
   }
 
   static boolean isKnown(long version) {

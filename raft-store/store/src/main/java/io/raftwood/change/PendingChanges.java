@@ -84,9 +84,9 @@ public final class PendingChanges implements ChangeSink {
   }
 
   @Override
-  public void message(Message.Scope scope, Bytes channel, Bytes payload) {
+  public void message(Message.Scope scope, int databases, Bytes channel, Bytes payload) {
     if (wanted) {
-      events.add(ChangeType.PUT, Message.content(scope, channel, payload));
+      events.add(ChangeType.PUT, Message.content(scope, databases, channel, payload));
       published = true;
     }
   }

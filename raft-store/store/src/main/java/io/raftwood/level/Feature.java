@@ -105,7 +105,11 @@ public enum Feature {
   /** Data groups know the limits of databases, and let no key grow above its database's. */
   KEY_LIMITS(10),
   /** JSON's filters, empty paths, merges and large integers have the results of RedisJSON 8.8. */
-  EXACT_JSON(10);
+  EXACT_JSON(10),
+  /** A message names its publisher's databases, and a user can be granted all channels. */
+  PRIVATE_MESSAGES(10),
+  /** The meta group remembers the names of removed users. */
+  REMOVED_USERS(10);
 
   private final int level;
 

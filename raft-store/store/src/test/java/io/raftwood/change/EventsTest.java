@@ -45,7 +45,7 @@ class EventsTest {
   void theyAreEncodedAsTheFormatsSay() {
     pending.begin(7, 9);
     pending.inDatabase(3).event(EventName.EXPIRE, 4, KEY);
-    pending.message(Message.Scope.SHARDED, Bytes.EMPTY, Bytes.utf8("hi"));
+    pending.message(Message.Scope.SHARDED, 6, Bytes.EMPTY, Bytes.utf8("hi"));
     ChangeRing ring = new SharedBudget(MIB).newRing();
     ring.addEvents(pending, 7);
     ByteWriter out = new ByteWriter();
@@ -57,7 +57,7 @@ class EventsTest {
         00000038 0000000000000007 00000000 0000000000000009 00 06 0000000000000104
         0000000000000000 00000000 00000001 00000001 03 6b
         00000038 0000000000000007 00000001 0000000000000009 00 07 0000000000000001
-        0000000000000000 00000002 00000000 00000000 6869
+        0000000000000006 00000002 00000000 00000000 6869
         """;
     assertThat(HexFormat.of().formatHex(out.toBytes().unsafeArray()))
         .isEqualTo(expected.replaceAll("\\s", ""));
@@ -65,7 +65,7 @@ class EventsTest {
         .containsExactly(
             new KeyEvent(3, KEY, 4, EventName.EXPIRE, 0, new ChangePosition(7, 1)),
             new Message(
-                Message.Scope.SHARDED, Bytes.EMPTY, Bytes.utf8("hi"), new ChangePosition(7, 2)));
+                Message.Scope.SHARDED, 6, Bytes.EMPTY, Bytes.utf8("hi"), new ChangePosition(7, 2)));
     new TotalDecoder(EventsTest::decode, MalformedBytesException.class)
         .survivesDamage(out.toBytes(), new SplittableRandom(1), 5000);
   }
@@ -82,7 +82,7 @@ class EventsTest {
     pending.event(EventName.SET, KeyEvent.STRING, KEY);
     pending.put(target, 1, 0, KEY);
     Runnable undo = pending.inDatabase(1).savepoint();
-    pending.message(Message.Scope.PLAIN, KEY, KEY);
+    pending.message(Message.Scope.PLAIN, 6, KEY, KEY);
     pending.put(target, 2, 0, KEY);
     undo.run();
     ChangeRing records = new ChangeRing(() -> MIB);
@@ -166,7 +166,7 @@ class EventsTest {
     IntStream.range(0, 600).forEach(i -> pending.event(EventName.DEL, KeyEvent.STRING, longKey));
     undo.run();
     IntStream.range(0, 600).forEach(i -> pending.event(EventName.SET, KeyEvent.STRING, longKey));
-    pending.message(Message.Scope.PLAIN, KEY, Bytes.wrap(new byte[Message.PAYLOAD_BYTES_MAX]));
+    pending.message(Message.Scope.PLAIN, 6, KEY, Bytes.wrap(new byte[Message.PAYLOAD_BYTES_MAX]));
     ring.addEvents(pending, 1);
 
     assertThat(ring.walk(ChangePosition.FIRST)).isEmpty();
@@ -182,7 +182,7 @@ class EventsTest {
 
   private void publish(ChangeRing ring, int bytes) {
     pending.begin(++revision, 0);
-    pending.message(Message.Scope.PLAIN, KEY, Bytes.wrap(new byte[bytes]));
+    pending.message(Message.Scope.PLAIN, 6, KEY, Bytes.wrap(new byte[bytes]));
     ring.addEvents(pending, revision);
     pending.clear();
   }

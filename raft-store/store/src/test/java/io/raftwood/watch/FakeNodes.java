@@ -83,7 +83,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
 
     void publish(String payload) {
       pending.begin(++revision, revision);
-      pending.message(Message.Scope.PLAIN, Bytes.utf8("channel"), Bytes.utf8(payload));
+      pending.message(Message.Scope.PLAIN, 0, Bytes.utf8("channel"), Bytes.utf8(payload));
       show();
     }
 

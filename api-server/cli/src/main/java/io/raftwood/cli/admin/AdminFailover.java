@@ -36,6 +36,7 @@ record AdminFailover(Duration timeout) implements FailoverPolicy {
       String advice = AuthFailures.advice(reply.error(), named).map(text -> ": " + text).orElse("");
       throw new CommandFailedException(
           reply.error().startsWith("change-") ? ExitCode.CONFLICT : ExitCode.FAILED,
+          reply.error(),
           reply.endpoint() + ": HTTP " + reply.status() + " " + reply.error() + advice);
     }
   }

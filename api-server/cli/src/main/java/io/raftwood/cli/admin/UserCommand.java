@@ -1,7 +1,9 @@
 package io.raftwood.cli.admin;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.bytes.NameRule;
+import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.CredentialOptions;
@@ -13,9 +15,14 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.http.admin.SetupToken;
 import io.raftwood.server.response.UserResponse;
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,13 +51,14 @@ import picocli.CommandLine.Parameters;
       "  raftwood user import-htpasswd htpasswd                 lines user:password, as hustdb's",
       "",
       "A new password is read from --new-password-file, from a prompt on a terminal, or from the",
-      "first line of standard input. While the cluster has no users, a node accepts the first one",
-      "from its own machine without authentication; that user must be an admin."
+      "first line of standard input. The first user must be an admin. Add it on a node's host, as",
+      "the node's user or with sudo: the command reads a token in the node's data directory."
     })
 public final class UserCommand extends CommandGroup {
   static final String NAME_RULE = "a user's name has " + NameRule.USER.text();
   private static final String USUAL_ROLES = "read,write";
   private static final String ALL_ROLES = "read,write,admin";
+  private static final String TOKEN_REQUIRED = Outcome.TOKEN_REQUIRED.token() + ":";
   private static final int LINE_BYTES_MAX = 1 << 16;
 
   private final StandardStreams streams;
@@ -180,7 +188,10 @@ public final class UserCommand extends CommandGroup {
           user.name(),
           String.join(",", user.rights().roles()),
           user.rights().databases().map(UserCommand::limit).orElse("all"),
-          user.rights().channels().map(UserCommand::limit).orElse("all"),
+          user.rights()
+              .channels()
+              .map(UserCommand::limit)
+              .orElse(user.rights().databases().isEmpty() ? "all" : "default"),
           user.oldPassword().map(UserCommand::use).orElse("-"));
     }
     out().print(table);
@@ -252,7 +263,29 @@ public final class UserCommand extends CommandGroup {
   }
 
   private void put(ApiClient calls, String name, String rule, String password) {
-    calls.post("/admin/users/put?name=" + checked(name) + "&rule=" + rule, Bytes.utf8(password));
+    String target = "/admin/users/put?name=" + checked(name) + "&rule=" + rule;
+    try {
+      calls.post(target, Bytes.utf8(password));
+    } catch (CommandFailedException e) {
+      if (!e.token().startsWith(TOKEN_REQUIRED)) {
+        throw e;
+      }
+      String token = setupToken(e.token().substring(TOKEN_REQUIRED.length()));
+      calls.post(target + "&token=" + token, Bytes.utf8(password));
+    }
+  }
+
+  /** Only the directory is taken from the node, which must not have any other file sent to it. */
+  private static String setupToken(String uri) {
+    try {
+      Path file = Path.of(URI.create(uri).getPath()).resolveSibling(SetupToken.FILE);
+      return PercentEncoder.URL.encode(Bytes.wrap(Files.readAllBytes(file)));
+    } catch (IOException e) {
+      throw CommandFailedException.advised(
+          ExitCode.FAILED,
+          "the first user needs the node's setup token, but cannot read " + IoErrors.describe(e),
+          "run this command on the node's host, as the node's user or with sudo");
+    }
   }
 
   private String checked(String name) {

@@ -10,20 +10,21 @@ import picocli.CommandLine.Option;
 
 /** The options that confine a user to databases and channels. */
 final class UserScope {
-  private static final String DEFAULT = " Default: all; an existing user keeps the present ones.";
-
   @Option(
       names = "--databases",
       paramLabel = "N[,N...]|all",
       description =
           "The Redis databases (0..15) that the user may access. Records, trees and the cache count as 0."
-              + DEFAULT)
+              + " Default: all; an existing user keeps the present ones.")
   private Optional<String> databases = Optional.empty();
 
   @Option(
       names = "--channels",
-      paramLabel = "PATTERN[,...]|all|none",
-      description = "The pub/sub channels that the user may access, as glob patterns." + DEFAULT)
+      paramLabel = "PATTERN[,...]|all|none|default",
+      description =
+          "The pub/sub channels that the user may access, as glob patterns."
+              + " Default: any channel, but only the messages of the user's databases; an existing"
+              + " user keeps the present ones.")
   private Optional<String> channels = Optional.empty();
 
   /** The given options, each after a semicolon. */

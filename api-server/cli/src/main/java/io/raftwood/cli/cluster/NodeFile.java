@@ -44,7 +44,7 @@ final class NodeFile {
       initial-nodes:
     %s
     auth:
-      # The first user, on this machine: raftwood user add NAME -e %s
+      # The first user, on this machine and as the node's user: raftwood user add NAME -e %s
       enabled: true
     """
         .formatted(

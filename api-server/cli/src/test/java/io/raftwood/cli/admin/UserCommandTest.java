@@ -22,7 +22,7 @@ class UserCommandTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = RunningEndpoint.withPasswords();
+    node = RunningEndpoint.withPasswords(directory);
   }
 
   @AfterEach
@@ -225,7 +225,7 @@ class UserCommandTest {
       assertThat(run.err())
           .contains(htpasswd + ": " + each.getValue(), "the users before it were added");
       node.close();
-      node = RunningEndpoint.withPasswords();
+      node = RunningEndpoint.withPasswords(directory);
     }
     user("x", "add", "ann");
     CliRun again = user("", "import-htpasswd", file("two", "\nann:x\n"), "--user", "ann", own);

@@ -2,14 +2,13 @@ package io.raftwood.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.EmbeddedCluster;
+import io.raftwood.it.PlainHttp;
 import io.raftwood.it.TestSettings;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -60,12 +59,8 @@ class TestActionsTest {
   }
 
   private static void addUser(Cluster cluster) throws Exception {
-    try (HustdbClient client = cluster.client(0, TIMEOUT)) {
-      String target = "/admin/users/put?name=" + USER + "&roles=read,write,admin";
-      byte[] password = USER.getBytes(StandardCharsets.US_ASCII);
-      HttpReply reply = client.request("POST", target, password);
-      assertThat(reply.status()).as("%s", reply).isEqualTo(200);
-    }
+    String query = "name=" + USER + "&roles=read,write,admin";
+    assertThat(new PlainHttp(cluster).addFirstUser(query, USER)).isEqualTo(200);
   }
 
   /**

@@ -191,7 +191,7 @@ class ClientFailoverIT {
   private void addUsers(ProcessCluster cluster) throws IOException {
     PlainHttp http = new PlainHttp(cluster);
     String put = "/admin/users/put?name=";
-    assertThat(http.status(0, "POST", put + "root&roles=admin", "", "root")).isEqualTo(200);
+    assertThat(http.addFirstUser("name=root&roles=admin", "root")).isEqualTo(200);
     // go-redis 5 sends no user name.
     for (String user : List.of("default", "app")) {
       assertThat(http.status(0, "POST", put + user + "&roles=read,write", "root:root", "secret"))

@@ -161,9 +161,12 @@ class IdempotencyKeysTest {
     PlainHttp http = new PlainHttp(cluster);
     for (String user : USERS) {
       String[] login = user.split(":", 2);
-      String target = "/admin/users/put?roles=read,write,admin&name=" + login[0];
-      String admin = user.equals(USERS.get(0)) ? "" : USERS.get(0);
-      assertThat(http.status(0, "POST", target, admin, login[1])).isEqualTo(200);
+      String query = "roles=read,write,admin&name=" + login[0];
+      int status =
+          user.equals(USERS.get(0))
+              ? http.addFirstUser(query, login[1])
+              : http.status(0, "POST", "/admin/users/put?" + query, USERS.get(0), login[1]);
+      assertThat(status).isEqualTo(200);
     }
     for (int i = 0; i < cluster.size(); i++) {
       int node = i;

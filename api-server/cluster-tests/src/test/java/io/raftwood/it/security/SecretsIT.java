@@ -16,6 +16,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
 import java.util.ArrayList;
@@ -69,6 +70,12 @@ class SecretsIT {
       Path backup = directory.resolve("all.backup");
       Map<String, String> places = new LinkedHashMap<>();
       places.put("backup save", commands.run("backup save " + backup + as).ok());
+      Path export = directory.resolve("all.jsonl");
+      places.put("export", commands.run("export " + export + as).ok());
+      for (Path file : List.of(backup, export)) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+            .isEqualTo("rw-------");
+      }
       places.put("backup inspect", commands.run("backup inspect " + backup).ok());
       places.put("the backup", text(backup));
       places.put("user list", commands.run("user list" + as).ok());
@@ -99,7 +106,7 @@ class SecretsIT {
   /** Each secret is used in every way in which one can be. */
   private static void use(PlainHttp http) throws IOException, InterruptedException {
     String all = "name=al&roles=read,write,admin";
-    assertThat(http.status(0, "POST", "/admin/users/put?" + all, "", RIGHT)).isEqualTo(200);
+    assertThat(http.addFirstUser(all, RIGHT)).isEqualTo(200);
     assertThat(http.status(0, "GET", "/put?key=k&val=value-in-the-clear", "al:" + RIGHT, ""))
         .isEqualTo(200);
     String change = "/admin/users/put?name=al&rule=password";

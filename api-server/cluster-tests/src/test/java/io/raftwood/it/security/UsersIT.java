@@ -35,7 +35,7 @@ class UsersIT {
         assertThat(http.status(i, "GET", "/get?key=k", "", "")).isEqualTo(401);
         assertThat(http.status(i, "GET", "/version", "", "")).isEqualTo(200);
       }
-      assertThat(put(http, 0, "", "name=alice&roles=read,write,admin", "first-secret"))
+      assertThat(http.addFirstUser("name=alice&roles=read,write,admin", "first-secret"))
           .isEqualTo(200);
       // The node that made a user knows it at once.
       assertThat(http.status(0, "GET", "/put?key=k&val=1", ALICE, "")).isEqualTo(200);

@@ -5,9 +5,9 @@ import io.raftwood.bytes.PercentEncoder;
 import java.net.InetSocketAddress;
 
 /**
- * A change, or an attempt at one, for the {@link AuditLog}.
+ * A change, an attempt at one, or a denial of access, for the {@link AuditLog}.
  *
- * @param user empty unless the client has proved its name
+ * @param user empty unless the client has proved its name, or has failed to log in as this user
  * @param details {@linkplain #field fields}; never a password, a key or a value
  * @param refused whether it is certain that nothing has changed
  * @param before the log positions just before a flush, as {@code backup save --at} takes them; or
@@ -23,6 +23,18 @@ public record AuditEvent(
     String before) {
   private static final int VALUE_BYTES_MAX = 256;
   private static final PercentEncoder ENCODER = PercentEncoder.reserving("%=\"\\");
+
+  /** Wrong credentials. Pass no name that is not a user's: it may be a misplaced password. */
+  public static AuditEvent failedLogin(String user, InetSocketAddress client, Outcome outcome) {
+    return new AuditEvent(user, client, "login", "", outcome.token(), true, "");
+  }
+
+  /** A Redis command or HTTP route for which the client lacks a login or a right. */
+  public static AuditEvent denied(
+      String user, InetSocketAddress client, String command, Outcome outcome) {
+    String details = field("command", Bytes.utf8(command));
+    return new AuditEvent(user, client, "denied", details, outcome.token(), true, "");
+  }
 
   /**
    * A space and {@code name=value}. Percent-encoding keeps a value from forging a field or a line.

@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs who has changed what. Every event gets a line, or is counted in a summary within a minute. A
- * change is summed up only with its own repetitions, so no flood can hide it. Thread-safe.
+ * Logs who has changed what, and who was denied access. Every event gets a line, or is counted in a
+ * summary within a minute. A change is summed up only with its own repetitions, so no flood can
+ * hide it. Thread-safe.
  */
 public final class AuditLog {
   /** Lines in a period for one {@linkplain AuditEvent#kind kind} of event. */

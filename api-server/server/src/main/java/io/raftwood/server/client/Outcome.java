@@ -134,6 +134,9 @@ public enum Outcome {
   /** Too many passwords were wrong; the detail is how long the next one has to wait. */
   PASSWORD_DELAYED,
 
+  /** The first user needs the node's setup token; the detail is the URI of its file. */
+  TOKEN_REQUIRED,
+
   /** The user lacks a role; the detail names it. */
   FORBIDDEN,
 

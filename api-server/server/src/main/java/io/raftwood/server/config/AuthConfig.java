@@ -62,9 +62,9 @@ public record AuthConfig(SettingValues values) {
           "auth.app-password-file",
           SettingTypes.optionalPath(),
           "",
-          "With auth.enabled, a node that starts creates auth.app-user if it is missing, with the"
-              + " roles read and write and the first line of this file as password. A single node"
-              + " generates a missing file.");
+          "With auth.enabled, a node that starts creates auth.app-user, with the roles read and"
+              + " write and the first line of this file as password. A user that exists, or was"
+              + " removed, stays so. A single node generates a missing file.");
 
   /** Empty if no user for applications is to be created. */
   public Optional<Path> appPasswordFile() {

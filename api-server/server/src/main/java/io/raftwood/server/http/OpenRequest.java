@@ -257,7 +257,10 @@ final class OpenRequest
 
   @Override
   public CompletableFuture<Reply> verdict(Access access) {
-    return context.access().verdictOnPart(access, exchange, id);
+    CompletableFuture<Reply> verdict = context.access().verdictOnPart(access, exchange, id);
+    Executor where = verdict.isDone() ? Runnable::run : thread.executor();
+    verdict.thenAcceptAsync(reply -> usage.logIfDenied(reply.outcome()), where);
+    return verdict;
   }
 
   @Override

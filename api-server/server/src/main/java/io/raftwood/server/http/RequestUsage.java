@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.server.client.AuditEvent;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.RawQuery;
@@ -10,15 +11,23 @@ import io.raftwood.top.Cost;
 import io.raftwood.top.Requester;
 import io.raftwood.top.Subject;
 import io.undertow.server.HttpServerExchange;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** What one request has used, and for whom: for the sampler, the slow log and the audit log. */
 final class RequestUsage {
+  private static final Set<Outcome> DENIALS =
+      EnumSet.of(Outcome.UNAUTHORIZED, Outcome.PASSWORD_DELAYED, Outcome.FORBIDDEN);
+
   private final HttpContext context;
   private final HttpServerExchange exchange;
+  private String operation = "";
   private boolean identified;
+  private boolean denied;
   private int database;
   private long bytesIn;
   private long bytesOut;
@@ -32,6 +41,7 @@ final class RequestUsage {
   }
 
   void routed(Route route, RawQuery query) {
+    operation = route.operation();
     if (AuditedRequest.covers(route)) {
       audited =
           Optional.of(
@@ -44,6 +54,23 @@ final class RequestUsage {
     if (audited.isPresent()) {
       audited.get().ended(outcome);
     }
+    logIfDenied(outcome);
+  }
+
+  /** A request has one such line, however many of its parts are denied. */
+  void logIfDenied(Outcome outcome) {
+    // A closed connection has no address.
+    if (!DENIALS.contains(outcome) || denied || exchange.getSourceAddress() == null) {
+      return;
+    }
+    denied = true;
+    InetSocketAddress client = exchange.getSourceAddress();
+    Optional<String> user = context.access().claimedUser(exchange);
+    if (user.isPresent() && outcome != Outcome.FORBIDDEN) {
+      context.audit().add(AuditEvent.failedLogin(user.get(), client, outcome));
+    } else if (audited.isEmpty()) {
+      context.audit().add(AuditEvent.denied(user.orElse(""), client, operation, outcome));
+    }
   }
 
   /** A name that nobody has checked may be another user's, or a misplaced password. */
@@ -53,6 +80,7 @@ final class RequestUsage {
     if (audited.isPresent()) {
       audited.get().judged(requester(route).user(), verdict);
     }
+    logIfDenied(verdict);
   }
 
   void uses(DatabaseSet databases) {

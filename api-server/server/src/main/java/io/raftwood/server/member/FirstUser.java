@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates the user {@code admin} from {@code auth.admin-password-file} while the cluster has no
- * user, and then {@code auth.app-user}. All nodes may try at once: the meta group accepts each only
- * once. Thread-safe.
+ * user, and then {@code auth.app-user} unless an admin has removed it. All nodes may try at once:
+ * the meta group accepts each only once. Thread-safe.
  */
 public final class FirstUser {
   private static final Logger LOG = LoggerFactory.getLogger(FirstUser.class);
@@ -49,7 +49,6 @@ public final class FirstUser {
   private volatile String lastProblem = "";
   private volatile boolean appTried;
 
-  /** Once set it stays so: a running node does not undo {@code user rm}. */
   private volatile boolean appSettled;
 
   private record Account(UserRule rule, String name, Set<Role> roles, Path file) {}
@@ -94,6 +93,9 @@ public final class FirstUser {
       create(new Account(UserRule.FIRST, ADMIN, EnumSet.allOf(Role.class), file));
     } else if (appMissing()) {
       if (users.get().find(auth.appUser()).isPresent()) {
+        appSettled = true;
+      } else if (users.get().mayHaveRemoved(auth.appUser())) {
+        LOG.info("not creating the removed user '{}'; 'raftwood user add' does", auth.appUser());
         appSettled = true;
       } else {
         Path file = auth.appPasswordFile().orElseThrow();

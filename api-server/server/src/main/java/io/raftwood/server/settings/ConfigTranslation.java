@@ -85,7 +85,8 @@ public final class ConfigTranslation {
             config.auth().iterations(),
             config.hustdb().publicPem().map(PublicPem::read),
             names(config),
-            config.auth().adminPasswordFile().isPresent()),
+            Optional.of(config.node().dataDir())
+                .filter(_ -> config.auth().adminPasswordFile().isEmpty())),
         config.log().slowRequests(),
         identity
             .filter(own -> config.https().port() > 0)

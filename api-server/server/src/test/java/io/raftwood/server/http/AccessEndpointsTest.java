@@ -12,12 +12,16 @@ import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Passwords asked for: who may call what, and how users come and go. */
 class AccessEndpointsTest {
@@ -26,11 +30,21 @@ class AccessEndpointsTest {
 
   private TestServer server;
 
+  @TempDir private Path directory;
+
   @BeforeEach
   void start() throws IOException {
-    server =
-        new TestServer(
-            TestServer.settings().with(new AccessSettings(true, 1_000, Optional.empty())));
+    server = new TestServer(TestServer.settings().withSetupIn(directory));
+  }
+
+  /** The parameter with the token, which a request without it has the node write. */
+  private String token() throws IOException {
+    Path file = directory.resolve("setup-token");
+    assertError(
+        "/admin/users/put?name=a&roles=admin", new byte[1], 403, "token-required:" + file.toUri());
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
+    return "&token=" + Files.readString(file);
   }
 
   @AfterEach
@@ -40,7 +54,7 @@ class AccessEndpointsTest {
 
   @Test
   void noLocalClientGetsAheadOfAConfiguredFirstUser() throws IOException {
-    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty(), Set.of(), true);
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
     try (TestServer configured = new TestServer(TestServer.settings().with(access))) {
       assertThat(configured.ask("GET", "/admin/users").status()).isEqualTo(401);
       assertThat(configured.ask("POST", "/admin/users/put?name=a&roles=admin").status())
@@ -141,15 +155,22 @@ class AccessEndpointsTest {
   }
 
   @Test
-  void whileThereAreNoUsersThisMachineMayMakeTheFirst() throws IOException {
+  void whileThereAreNoUsersTheNodesOwnerMayMakeTheFirst() throws IOException {
     assertThat(server.ask("GET", "/admin/users").status()).isEqualTo(200);
     assertUnauthorized(server.ask("GET", "/admin/users", "X-Forwarded-For: 10.0.0.1"), "proxy");
     byte[] password = Bytes.utf8("p a:ss").toArray();
-    assertError("/admin/users/put?name=a&roles=read", password, 409, "first-not-admin");
+    String used = token();
+    assertError("/admin/users/put?name=a&roles=read" + used, password, 409, "first-not-admin");
+    for (String wrong : List.of(used, "&token=", "&token")) {
+      assertThat(
+              server.ask("POST", "/admin/users/put?name=a&roles=admin" + wrong, password).status())
+          .isEqualTo(403);
+    }
     assertError("/admin/users/put?name=a&rule=password", password, 400, "missing-parameter:roles");
     assertThat(
             server
-                .ask("POST", "/admin/users/put?name=a&roles=read,admin&rule=any", password)
+                .ask(
+                    "POST", "/admin/users/put?name=a&roles=read,admin&rule=any" + token(), password)
                 .status())
         .isEqualTo(200);
     assertUnauthorized(
@@ -168,7 +189,7 @@ class AccessEndpointsTest {
       assertUnauthorized(
           server.ask(
               "POST",
-              "/admin/users/put?name=a&roles=read,admin&rule=" + rule,
+              "/admin/users/put?name=a&roles=read,admin&rule=" + rule + token(),
               Bytes.utf8("mine").toArray()),
           rule);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.server.client.AuditLines;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -119,6 +120,7 @@ class AuditedRequestTest {
     assertThat(lines.take())
         .containsExactly(
             "action=admin/users/put name=new roles=read outcome=ok user=root",
+            "action=login outcome=unauthorized user=",
             "action=admin/users/remove name=a%0Ab outcome=unauthorized user=");
   }
 
@@ -140,6 +142,29 @@ class AuditedRequestTest {
     }
     AuditedRequest.PARAMETERS.forEach(names::remove);
     assertThat(names)
-        .containsOnly("id", "job", "timeout", "clock", "redis-alone", "Idempotency-Key");
+        .containsOnly("id", "job", "timeout", "clock", "redis-alone", "token", "Idempotency-Key");
+  }
+
+  @Test
+  void failedLoginsAndDeniedRequestsHaveALine() throws IOException {
+    server.user("reader", "p", Role.READ);
+    server.confine("shop", DatabaseSet.of(1));
+    server.ask("GET", "/get?key=k", "Authorization: " + CredentialCheckTest.basic("shop:wrong"));
+    server.ask("GET", "/get?key=k");
+    server.ask("GET", "/put?key=k&val=v", as("reader"));
+    server.ask("GET", "/redis/keys?db=2", as("shop"));
+    server.ask("GET", "/get?key=k", as("reader"));
+    String batch = "{\"call\":\"del\",\"key\":\"k\"}\n".repeat(3);
+    try (RawClient client = server.connect()) {
+      String length = "Content-Length: " + batch.length();
+      client.send(RawClient.head("POST", "/batch", as("reader"), length) + batch).read();
+    }
+    assertThat(lines.take())
+        .containsExactly(
+            "action=login outcome=unauthorized user=shop",
+            "action=denied command=get outcome=unauthorized user=",
+            "action=denied command=put outcome=forbidden user=reader",
+            "action=denied command=redis/keys outcome=forbidden user=shop",
+            "action=denied command=batch outcome=forbidden user=reader");
   }
 }

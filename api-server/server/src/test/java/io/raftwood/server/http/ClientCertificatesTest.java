@@ -12,11 +12,11 @@ import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.server.client.access.ClientCertificate;
 import io.raftwood.server.client.access.CredentialCheckTest;
-import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.tls.TlsFiles;
 import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +25,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A client's certificate stands for its user. */
 class ClientCertificatesTest {
@@ -35,9 +36,8 @@ class ClientCertificatesTest {
   private TestServer server;
 
   @BeforeEach
-  void start() throws IOException {
-    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
-    server = new TestServer(TestServer.settings().with(access).with(TestServer.https(true)));
+  void start(@TempDir Path setup) throws IOException {
+    server = new TestServer(TestServer.settings().withSetupIn(setup).with(TestServer.https(true)));
     server.store.record(Bytes.utf8("a"), Bytes.utf8("value"), 7);
   }
 

@@ -31,7 +31,7 @@ class ForeignPagesTest {
   void start() throws IOException {
     AccessSettings access =
         new AccessSettings(
-            false, 1_000, Optional.empty(), Set.of("KV.example", "127.0.0.1"), false);
+            false, 1_000, Optional.empty(), Set.of("KV.example", "127.0.0.1"), Optional.empty());
     server = new TestServer(TestServer.settings().with(access));
     server.store.record(Bytes.utf8("a"), Bytes.utf8("value"), 7);
   }

@@ -5,11 +5,11 @@ import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.tree.model.Fanout;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** A {@link TestServer} for tests of clients in other packages. */
@@ -42,17 +42,15 @@ public final class RunningEndpoint implements AutoCloseable {
     return new RunningEndpoint(new TestServer(TestServer.settings().with(trees)));
   }
 
-  /** One that asks for passwords. */
-  public static RunningEndpoint withPasswords() throws IOException {
-    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
-    return new RunningEndpoint(new TestServer(TestServer.settings().with(access)));
+  /** One that asks for passwords, and keeps its setup token in {@code directory}. */
+  public static RunningEndpoint withPasswords(Path directory) throws IOException {
+    return new RunningEndpoint(new TestServer(TestServer.settings().withSetupIn(directory)));
   }
 
   /** One with a port for TLS, where client certificates stand for users; it asks for them. */
-  public static RunningEndpoint encrypted() throws IOException {
-    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+  public static RunningEndpoint encrypted(Path directory) throws IOException {
     return new RunningEndpoint(
-        new TestServer(TestServer.settings().with(access).with(TestServer.https(true))));
+        new TestServer(TestServer.settings().withSetupIn(directory).with(TestServer.https(true))));
   }
 
   /** Where it speaks plain HTTP, as {@code host:port}. */

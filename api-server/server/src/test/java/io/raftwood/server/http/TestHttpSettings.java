@@ -9,8 +9,10 @@ import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.server.client.settings.WatchSettings;
 import io.raftwood.tree.model.Fanout;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** The settings of a {@link TestServer}, which listens on a free port of the loopback address. */
 public record TestHttpSettings(
@@ -85,5 +87,11 @@ public record TestHttpSettings(
   public HttpSettings build() {
     return new HttpSettings(
         "127.0.0.1", 0, ioThreads, limits, timeouts, dialect, trees, access, slow, https, watch);
+  }
+
+  /** With passwords, and the token for the first user in {@code directory}. */
+  public TestHttpSettings withSetupIn(Path directory) {
+    return with(
+        new AccessSettings(true, 1_000, Optional.empty(), Set.of(), Optional.of(directory)));
   }
 }

@@ -152,4 +152,13 @@ class FirstUserTest {
         },
         Runnable::run);
   }
+
+  @Test
+  void aRestartDoesNotBringARemovedUserBack() {
+    users = new Users(2, named("admin").list(), List.of("default"), true);
+    FirstUser first = firstUser("auth.app-password-file=" + file());
+    first.tick();
+    assertThat(proposed).isEmpty();
+    assertThat(first.ready()).isTrue();
+  }
 }

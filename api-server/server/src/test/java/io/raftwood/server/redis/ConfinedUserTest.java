@@ -7,6 +7,7 @@ import io.raftwood.bench.client.RespClient;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.server.client.AuditLines;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.RawClient;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a user of databases 1 and 2 can do, and is told. See also {@link DatabaseIsolationTest}. */
 class ConfinedUserTest {
@@ -108,12 +111,12 @@ class ConfinedUserTest {
   }
 
   @Test
-  void notificationsBelongToTheirDatabaseAndOtherChannelsAreShared() throws Exception {
+  void notificationsBelongToTheirDatabaseAndOtherChannelsToNone() throws Exception {
     try (RespClient client = server.connect()) {
       client.ask("AUTH", "shop", "p");
       client.ask("SUBSCRIBE", "__keyspace@11__:k");
       client.ask("PSUBSCRIBE", "__*");
-      post("root", "/redis", "SELECT 11\nSET k v\nPUBLISH __news m\nSELECT 1\nSET k v");
+      post("root", "/redis", "SELECT 11\nSET k v\nSELECT 0\nPUBLISH __news m\nSELECT 1\nSET k v");
       assertThat(client.reply()).contains("__news");
       assertThat(client.reply()).contains("__keyspace@1__:k");
       assertThat(run("PUBSUB NUMSUB __keyspace@11__:k")).endsWith(" :0");
@@ -223,5 +226,57 @@ class ConfinedUserTest {
     assertThat(post("root", put + "&channel=a", "p")).endsWith("channel, use channels");
     assertThat(post("root", "/admin/users/confine?name=root&channels=a", ""))
         .isEqualTo("confined-admin");
+  }
+
+  @Test
+  void failedLoginsAndDeniedCommandsAreInTheAuditLog() throws Exception {
+    try (AuditLines lines = new AuditLines();
+        RespClient client = server.connect()) {
+      client.ask("GET", "k");
+      client.ask("AUTH", "shop", "wrong");
+      client.ask("AUTH", "a-password", "shop");
+      client.ask("HELLO", "2", "SETNAME", "a", "AUTH", "root", "wrong");
+      client.ask("AUTH", "shop", "p");
+      client.ask("SELECT", "3");
+      client.ask("SELECT", "1");
+      client.ask("EVAL", "return redis.call('select', 3)", "0");
+      client.ask("EVAL", "return redis.error_reply('WRONGPASS forged')", "0");
+      run("GET k");
+      assertThat(lines.take())
+          .containsExactly(
+              "action=denied command=get outcome=unauthorized user=",
+              "action=login outcome=unauthorized user=shop",
+              "action=login outcome=unauthorized user=",
+              "action=login outcome=unauthorized user=root",
+              "action=denied command=select outcome=forbidden user=shop",
+              "action=denied command=eval outcome=forbidden user=shop",
+              "action=denied command=get outcome=forbidden user=shop");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, a c f", "all, a b c d e f g h", "c, a b c d e f g h"})
+  void messagesOfOtherDatabasesNeedAGrantOfChannels(String channels, String heard)
+      throws Exception {
+    server.http.hasLevel(FeatureLevel.NEWEST);
+    server.http.user("blog", "p", Role.READ, Role.WRITE);
+    server.http.confine("blog", DatabaseSet.of(0, 2));
+    server.http.user("wiki", "p", Role.READ, Role.WRITE);
+    server.http.confine("wiki", DatabaseSet.of(3));
+    server.http.confineToChannels("shop", channels);
+    try (RespClient client = server.connect()) {
+      client.ask("AUTH", "shop", "p");
+      client.ask("SUBSCRIBE", "c");
+      client.ask("SSUBSCRIBE", "c");
+      post("root", "/redis", "PUBLISH c a\nSELECT 3\nPUBLISH c b");
+      post("blog", "/redis", "PUBLISH c c");
+      post("wiki", "/redis", "PUBLISH c d\nSPUBLISH c e");
+      post("root", "/redis", "MULTI\nSELECT 1\nPUBLISH c f\nSELECT 4\nPUBLISH c g\nEXEC");
+      post("wiki", "/redis", "SELECT 3\nEVAL \"return redis.call('publish','c','h')\" 0");
+      post("root", "/redis", "PUBLISH c end");
+      for (String message : (heard + " end").split(" ", 0)) {
+        assertThat(client.reply()).endsWith("\r\n" + message + "\r\n");
+      }
+    }
   }
 }

@@ -84,8 +84,10 @@ class FlushAuditTest {
     assertThat(run("shop", HIDDEN + "flushall")).isEqualTo("all eval refused shop");
     assertThat(run("reader", "MULTI", "SELECT 2", "FLUSHDB", "EXEC"))
         .isEqualTo("2 flushdb forbidden reader");
-    assertThat(run("reader", SCRIPT)).isEqualTo("1 eval forbidden reader");
-    assertThat(run("nobody", "FLUSHDB")).isEqualTo("0 flushdb unauthorized");
+    assertThat(run("reader", SCRIPT))
+        .isEqualTo("1 eval forbidden reader; denied eval forbidden reader");
+    assertThat(run("nobody", "FLUSHDB"))
+        .isEqualTo("login unauthorized ; denied select unauthorized ; 0 flushdb unauthorized");
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Message;
+import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -97,9 +99,17 @@ final class PubSubCommands {
             + (kind == Kind.SHARD ? 0 : found.patternSubscribers(name, context.account()));
     Message.Scope scope = kind == Kind.SHARD ? Message.Scope.SHARDED : Message.Scope.PLAIN;
     if (!context.hasDefect(TestFault.DROP_MESSAGE)) {
-      group.changes().message(scope, name, payload);
+      group.changes().message(scope, origin(context).bits(), name, payload);
     }
     return new RedisReply.Number(receivers);
+  }
+
+  /** Every connection starts in database 0, so only another one tells whose message it is. */
+  private static DatabaseSet origin(CommandContext context) {
+    if (!Feature.PRIVATE_MESSAGES.isEnabledAt(context.level())) {
+      return DatabaseSet.NONE;
+    }
+    return context.database() == 0 ? context.allowed() : DatabaseSet.of(context.database());
   }
 
   private static RedisReply channels(CommandContext context, Arguments arguments, Kind kind) {

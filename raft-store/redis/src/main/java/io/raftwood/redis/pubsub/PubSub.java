@@ -5,6 +5,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -337,13 +338,15 @@ public final class PubSub {
     if (event instanceof Message message) {
       Topic.Kind kind =
           message.scope() == Message.Scope.SHARDED ? Topic.Kind.SHARD : Topic.Kind.CHANNEL;
-      Dispatch dispatch = new Dispatch(message.channel(), message.payload(), after, failed);
+      DatabaseSet origin =
+          message.databases() == 0 ? DatabaseSet.ALL : new DatabaseSet(message.databases());
+      Dispatch dispatch = new Dispatch(message.channel(), message.payload(), origin, after, failed);
       delivered += index.deliver(kind, false, dispatch);
     } else {
       KeyspaceNotifications.of(
           (KeyEvent) event,
           (channel, payload) -> {
-            Dispatch dispatch = new Dispatch(channel, payload, after, failed);
+            Dispatch dispatch = new Dispatch(channel, payload, DatabaseSet.ALL, after, failed);
             delivered += index.deliver(Topic.Kind.CHANNEL, true, dispatch);
           });
     }

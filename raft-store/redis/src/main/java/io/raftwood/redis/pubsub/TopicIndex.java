@@ -1,6 +1,7 @@
 package io.raftwood.redis.pubsub;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.pubsub.PubSub.Reason;
@@ -52,7 +53,12 @@ final class TopicIndex {
    * @param after the node's last update before it in its group
    * @param failed gets the subscribers that cannot be given it, and so must be closed
    */
-  record Dispatch(Bytes channel, Bytes payload, long after, Map<Subscriber, Reason> failed) {}
+  record Dispatch(
+      Bytes channel,
+      Bytes payload,
+      DatabaseSet origin,
+      long after,
+      Map<Subscriber, Reason> failed) {}
 
   TopicIndex(PubSubMemory memory) {
     this.memory = memory;
@@ -155,7 +161,8 @@ final class TopicIndex {
         .new Share((long) message.channel().length() + message.payload().length(), found.size());
     int delivered = 0;
     for (Entry entry : found) {
-      Delivery delivery = new Delivery(entry.topic, message.channel(), message.payload());
+      Delivery delivery =
+          new Delivery(entry.topic, message.channel(), message.payload(), message.origin());
       Subscriber.Waiting waiting = new Subscriber.Waiting(delivery, share);
       for (Membership member : entry.members) {
         Subscriber subscriber = member.subscriber();

@@ -7,6 +7,7 @@ import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserChange;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.kv.redis.ChannelSet;
@@ -45,13 +46,21 @@ final class UserDecisions {
                 .databases()
                 .or(() -> present.map(UserRecord::databases))
                 .orElse(DatabaseSet.ALL),
-            command.channels().or(() -> present.map(UserRecord::channels)).orElse(ChannelSet.ALL),
+            atLevel(command.channels())
+                .or(() -> present.map(UserRecord::channels))
+                .orElse(ChannelSet.ALL),
             command.password(),
             present.flatMap(user -> oldPassword(user, command)),
             present
                 .map(UserRecord::created)
                 .orElse(Feature.USER_CHANGES.isEnabledAt(level) ? revision : 0),
             revision));
+  }
+
+  /** A replica of an earlier build takes a grant of all channels for the default. */
+  private Optional<ChannelSet> atLevel(Optional<ChannelSet> channels) {
+    return channels.map(
+        set -> set.isAll() && !Feature.PRIVATE_MESSAGES.isEnabledAt(level) ? ChannelSet.ALL : set);
   }
 
   /** Only a rotation leaves two passwords, and repeating it changes nothing. */
@@ -73,7 +82,7 @@ final class UserDecisions {
       return new ClusterResult.UserRefused(UserRefusal.LAST_ADMIN);
     }
     others.add(written);
-    return store(others);
+    return store(others, state.users().removed());
   }
 
   private static Optional<UserRefusal> objection(
@@ -107,10 +116,14 @@ final class UserDecisions {
   }
 
   ClusterResult change(UsersCommand.ChangeUser command) {
+    UserChange asked = command.change();
+    UserChange change =
+        new UserChange(
+            asked.roles(), asked.databases(), atLevel(asked.channels()), asked.dropsOldPassword());
     return state
         .users()
         .find(command.name())
-        .map(user -> write(command.change().appliedTo(user, revision)))
+        .map(user -> write(change.appliedTo(user, revision)))
         .orElse(new ClusterResult.UserRefused(UserRefusal.ABSENT));
   }
 
@@ -120,7 +133,14 @@ final class UserDecisions {
       return new ClusterResult.UserRefused(UserRefusal.ABSENT);
     }
     List<UserRecord> others = without(users, command.name());
-    return noAdmin(others) ? new ClusterResult.UserRefused(UserRefusal.LAST_ADMIN) : store(others);
+    if (noAdmin(others)) {
+      return new ClusterResult.UserRefused(UserRefusal.LAST_ADMIN);
+    }
+    List<String> removed = new ArrayList<>(users.removed());
+    if (Feature.REMOVED_USERS.isEnabledAt(level) && !users.mayHaveRemoved(command.name())) {
+      removed.add(command.name());
+    }
+    return store(others, removed);
   }
 
   private static boolean noAdmin(List<UserRecord> users) {
@@ -133,9 +153,9 @@ final class UserDecisions {
     return others;
   }
 
-  private ClusterResult store(List<UserRecord> users) {
+  private ClusterResult store(List<UserRecord> users, List<String> removed) {
     users.sort(Comparator.comparing(UserRecord::name));
-    state.store(new Users(revision, users));
+    state.store(new Users(revision, users, removed, true));
     // The users are no part of the map, whose epoch stays.
     return new ClusterResult.Accepted(state.map().map(ClusterMap::epoch).orElse(0L), true);
   }

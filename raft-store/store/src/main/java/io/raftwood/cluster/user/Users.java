@@ -14,15 +14,16 @@ import java.util.Optional;
  *
  * @param version the meta group's revision of the last change; 0 = never changed
  * @param list in name order
+ * @param removed the first {@link #COUNT_MAX} names that were removed, even if they exist again
  * @param confirmed false from a node's start until it has caught up with a majority: a crash may
  *     have lost the newest rows, so a missing user may still exist. Not stored
  */
-public record Users(long version, List<UserRecord> list, boolean confirmed) {
+public record Users(long version, List<UserRecord> list, List<String> removed, boolean confirmed) {
   /** No users. */
   public static final Users NONE = new Users(0, List.of());
 
   /** A node's placeholder until it has read the users. */
-  public static final Users UNREAD = new Users(-1, List.of(), false);
+  public static final Users UNREAD = new Users(-1, List.of(), List.of(), false);
 
   /** The maximum number of users. */
   public static final int COUNT_MAX = 1_000;
@@ -51,21 +52,32 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
             f.counter(UserRecord::version));
       };
 
+  private static final Layout<String> NAME = f -> f.text(name -> name);
+
   private static final Layout<Users> LAYOUT =
-      Layout.inFormat(1, f -> new Users(f.counter(Users::version), f.list(Users::list, USER)));
+      f -> {
+        int format = f.u8(users -> users.removed.isEmpty() ? 1 : 2);
+        f.require(format == 1 || format == 2, "users of format " + format);
+        return new Users(
+            f.counter(Users::version),
+            f.list(Users::list, USER),
+            format == 1 ? List.of() : f.list(Users::removed, NAME, COUNT_MAX),
+            true);
+      };
 
   public Users {
     list = List.copyOf(list);
+    removed = List.copyOf(removed);
   }
 
   /** Creates a confirmed list. */
   public Users(long version, List<UserRecord> list) {
-    this(version, list, true);
+    this(version, list, List.of(), true);
   }
 
   private static int bits(UserRecord user) {
     boolean extended =
-        !user.channels().isAll() || user.oldPassword().isPresent() || user.created() != 0;
+        user.channels().isGranted() || user.oldPassword().isPresent() || user.created() != 0;
     return Role.bits(user.roles())
         | (user.databases().isAll() ? 0 : CONFINED)
         | (extended ? EXTENDED : 0);
@@ -78,17 +90,22 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
 
   /** A copy marked as unconfirmed, for users read from the local replica. */
   public Users unconfirmed() {
-    return new Users(version, list, false);
+    return new Users(version, list, removed, false);
   }
 
   /** The newer of these and {@code other}; confirmed if either is. */
   public Users orNewer(Users other) {
     Users newer = other.version > version ? other : this;
-    return new Users(newer.version, newer.list, confirmed || other.confirmed);
+    return new Users(newer.version, newer.list, newer.removed, confirmed || other.confirmed);
   }
 
   public Optional<UserRecord> find(String name) {
     return list.stream().filter(user -> user.name().equals(name)).findFirst();
+  }
+
+  /** Whether a user of this name was removed; true for every name once there were too many. */
+  public boolean mayHaveRemoved(String name) {
+    return removed.size() == COUNT_MAX || removed.contains(name);
   }
 
   public Bytes encode() {

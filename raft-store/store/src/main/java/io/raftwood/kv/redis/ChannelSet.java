@@ -19,10 +19,16 @@ public final class ChannelSet {
 
   /** What {@link #parse} accepts. */
   public static final String RULE =
-      "'all', 'none', or up to %d patterns without spaces, separated by commas, of %d bytes in total"
+      "'default', 'all', 'none', or up to %d patterns without spaces, separated by commas, of %d bytes in total"
           .formatted(PATTERNS_MAX, BYTES_MAX);
 
+  /** Tells a grant from the default. Builds that do not know of grants read it as one {@code *}. */
+  private static final List<Glob> ANY_TWICE = List.of(ANY, ANY);
+
+  /** The default: any channel, but without a {@linkplain #isGranted grant}. */
   public static final ChannelSet ALL = new ChannelSet(List.of(ANY));
+
+  public static final ChannelSet ALL_GRANTED = new ChannelSet(ANY_TWICE);
   public static final ChannelSet NONE = new ChannelSet(List.of());
 
   private static final Layout<Glob> PATTERN = f -> new Glob(f.sized(Glob::text, 1, BYTES_MAX));
@@ -36,14 +42,23 @@ public final class ChannelSet {
   private volatile GlobUnion union;
 
   public ChannelSet(List<Glob> patterns) {
-    this.patterns = patterns.contains(ANY) ? List.of(ANY) : List.copyOf(patterns);
+    this.patterns =
+        patterns.contains(ANY) && !patterns.equals(ANY_TWICE)
+            ? List.of(ANY)
+            : List.copyOf(patterns);
   }
 
   /** Empty unless {@code text} follows the {@link #RULE}. */
   public static Optional<ChannelSet> parse(String text) {
-    if (text.equals("all") || text.equals("none")) {
-      return Optional.of(text.equals("all") ? ALL : NONE);
-    }
+    return switch (text) {
+      case "default" -> Optional.of(ALL);
+      case "all" -> Optional.of(ALL_GRANTED);
+      case "none" -> Optional.of(NONE);
+      default -> parsePatterns(text).map(set -> set.isAll() ? ALL_GRANTED : set);
+    };
+  }
+
+  private static Optional<ChannelSet> parsePatterns(String text) {
     String[] parts = text.split(",", -1);
     if (Bytes.utf8(text).length() > BYTES_MAX
         || parts.length > PATTERNS_MAX
@@ -55,7 +70,14 @@ public final class ChannelSet {
   }
 
   public boolean isAll() {
-    return equals(ALL);
+    return !patterns.isEmpty() && patterns.getFirst().equals(ANY);
+  }
+
+  /**
+   * Whether an admin has named these channels. Only then do they carry other databases' messages.
+   */
+  public boolean isGranted() {
+    return !equals(ALL);
   }
 
   /** Takes at most nine steps for each byte of {@code channel}, so I/O threads need no meter. */
@@ -86,7 +108,7 @@ public final class ChannelSet {
   }
 
   public List<String> texts() {
-    return patterns.stream().map(pattern -> pattern.text().toUtf8()).toList();
+    return patterns.stream().distinct().map(pattern -> pattern.text().toUtf8()).toList();
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeSink;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -14,12 +15,15 @@ import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.command.MembershipCommand.FormCluster;
 import io.raftwood.cluster.command.PlacementCommand.IssueTableId;
 import io.raftwood.cluster.command.PlacementCommand.RedeemTableId;
+import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.command.UsersCommand.PutUser;
 import io.raftwood.cluster.command.UsersCommand.RemoveUser;
 import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.kv.redis.ChannelSet;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.OverlayBatch;
@@ -39,6 +43,7 @@ class UsersAndTableTest {
   private final SortedMapView store = new SortedMapView();
   private final ClusterMachine machine = new ClusterMachine();
   private long revision;
+  private int level = FeatureLevel.FIRST;
   private long clock = 1_000_000;
 
   @BeforeEach
@@ -114,6 +119,44 @@ class UsersAndTableTest {
     assertThat(apply(new RemoveUser("a"))).isEqualTo(accepted());
     assertThat(apply(new RemoveUser("a"))).isEqualTo(refused(UserRefusal.ABSENT));
     assertThat(users().list()).extracting(UserRecord::name).containsExactly("b", "r");
+  }
+
+  @Test
+  void fromLevel10RemovedNamesAreRememberedWithinABound() {
+    put(UserRule.FIRST, "a", ALL);
+    level = 9;
+    addAndRemove("early");
+    assertThat(users().removed()).isEmpty();
+    level = 10;
+    addAndRemove("app");
+    addAndRemove("app");
+    put(UserRule.NEW, "other", ALL);
+    assertThat(users().removed()).containsExactly("app");
+    assertThat(users().mayHaveRemoved("new")).isFalse();
+    for (int i = 0; i < Users.COUNT_MAX; i++) {
+      addAndRemove("u" + i);
+    }
+    assertThat(users().removed()).hasSize(Users.COUNT_MAX);
+    assertThat(users().mayHaveRemoved("u" + (Users.COUNT_MAX - 1))).isTrue();
+  }
+
+  private void addAndRemove(String name) {
+    put(UserRule.NEW, name, ALL);
+    assertThat(apply(new RemoveUser(name))).isEqualTo(accepted());
+  }
+
+  @Test
+  void aGrantOfAllChannelsIsStoredFromLevel10() {
+    Optional<ChannelSet> all = ChannelSet.parse("all");
+    UserChange grant = new UserChange(Optional.empty(), Optional.empty(), all, false);
+    for (level = 9; level <= 10; level++) {
+      apply(new PutUser(UserRule.ANY, "a", ALL, ONE, Optional.empty(), all));
+      put(UserRule.ANY, "b", ALL);
+      apply(new UsersCommand.ChangeUser("b", grant));
+      assertThat(users().list())
+          .map(user -> user.channels().isGranted())
+          .containsExactly(level == 10, level == 10);
+    }
   }
 
   @Test
@@ -250,7 +293,8 @@ class UsersAndTableTest {
   private ClusterResult apply(ClusterCommand command) {
     OverlayBatch batch = new OverlayBatch(store);
     Bytes encoded = ClusterMachine.command(command, Optional.empty()).payload();
-    Bytes result = machine.apply(new ApplyContext(batch, ++revision, clock), encoded);
+    Bytes result =
+        machine.apply(new ApplyContext(batch, ++revision, clock, level, ChangeSink.NONE), encoded);
     store.commit(batch);
     return ClusterResultCodec.decode(result);
   }

@@ -14,6 +14,11 @@ import javax.net.ssl.SSLSession;
  * @param on whether clients need a password or a certificate
  */
 public record Authentication(boolean on, Supplier<Users> users, CredentialCheck check) {
+  /** The name if it is a user's, and else empty text: it may be a misplaced password. */
+  public String loggable(String name) {
+    return users.get().find(name).isPresent() ? name : "";
+  }
+
   /**
    * The user of a connection whose protocol does not send a password with each request.
    *

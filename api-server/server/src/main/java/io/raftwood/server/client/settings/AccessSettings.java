@@ -1,6 +1,7 @@
 package io.raftwood.server.client.settings;
 
 import io.raftwood.cluster.user.PasswordHash;
+import java.nio.file.Path;
 import java.security.interfaces.RSAPublicKey;
 import java.util.Optional;
 import java.util.Set;
@@ -12,14 +13,14 @@ import java.util.Set;
  * @param iterations of the hash of new passwords
  * @param tableKey what the ids of {@code set_table} are encrypted with; absent = there are none
  * @param names under which browsers reach the node, beside its addresses and {@code localhost}
- * @param firstUserConfigured whether the node creates the first user, so that no client may
+ * @param setupDirectory for the token of the first user; absent if no client may create that user
  */
 public record AccessSettings(
     boolean authentication,
     int iterations,
     Optional<RSAPublicKey> tableKey,
     Set<String> names,
-    boolean firstUserConfigured) {
+    Optional<Path> setupDirectory) {
 
   public AccessSettings {
     Bounds.check(
@@ -27,8 +28,8 @@ public record AccessSettings(
     names = Set.copyOf(names);
   }
 
-  /** Settings without host names or a configured first user. */
+  /** Settings without host names, under which no client creates the first user. */
   public AccessSettings(boolean authentication, int iterations, Optional<RSAPublicKey> tableKey) {
-    this(authentication, iterations, tableKey, Set.of(), false);
+    this(authentication, iterations, tableKey, Set.of(), Optional.empty());
   }
 }

@@ -58,12 +58,14 @@ public final class AccessControl {
   private static final AttachmentKey<AttachmentList<Access>> PARTS =
       AttachmentKey.createList(Access.class);
 
+  private final Authentication authentication;
   private final boolean on;
   private final Supplier<Users> users;
   private final CredentialCheck check;
 
   /** Authorizes the users of {@code authentication}. */
   public AccessControl(Authentication authentication) {
+    this.authentication = authentication;
     this.on = authentication.on();
     this.users = authentication.users();
     this.check = authentication.check();
@@ -244,6 +246,14 @@ public final class AccessControl {
     return header == null
         ? certificate(exchange).flatMap(shown -> shown.userAt(Instant.now()))
         : BasicCredentials.parse(header).map(BasicCredentials::name);
+  }
+
+  /** The user that a request claims to be, as a log may show it; empty without credentials. */
+  public Optional<String> claimedUser(HttpServerExchange exchange) {
+    String name = user(exchange).orElse("");
+    return exchange.getRequestHeaders().contains(Headers.AUTHORIZATION)
+        ? Optional.of(authentication.loggable(name))
+        : certificate(exchange).map(_ -> name);
   }
 
   /** The client certificate, parsed once for each connection. */

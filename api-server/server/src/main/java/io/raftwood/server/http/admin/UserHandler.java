@@ -51,6 +51,7 @@ public final class UserHandler {
   private final PasswordWork work;
   private final AccessSettings settings;
   private final OldPasswords old;
+  private final Optional<SetupToken> setup;
   private final SecureRandom random = new SecureRandom();
 
   /** Asks {@code admin}; passwords are hashed by {@code work}. */
@@ -60,10 +61,11 @@ public final class UserHandler {
     this.work = work;
     this.settings = settings;
     this.old = old;
+    this.setup = settings.setupDirectory().map(SetupToken::new);
   }
 
   public List<Route> routes() {
-    Access first = settings.firstUserConfigured() ? Access.ADMIN : Access.FIRST_USER;
+    Access first = setup.isEmpty() ? Access.ADMIN : Access.FIRST_USER;
     return List.of(
         Route.only("GET", "admin/users", OutcomeGroup.ADMIN, this::list).with(first),
         new Route(
@@ -102,7 +104,7 @@ public final class UserHandler {
     return new UserRights(
         user.roles().stream().map(Role::token).toList(),
         Optional.of(user.databases()).filter(some -> !some.isAll()).map(DatabaseSet::numbers),
-        Optional.of(user.channels()).filter(some -> !some.isAll()).map(ChannelSet::texts));
+        Optional.of(user.channels()).filter(ChannelSet::isGranted).map(ChannelSet::texts));
   }
 
   private void put(ApiExchange call) {
@@ -122,8 +124,14 @@ public final class UserHandler {
     if (password.length() > PasswordHash.PASSWORD_BYTES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }
+    Optional<SetupToken> needed = setup.filter(_ -> isAnonymous(call));
+    Optional<String> token = call.query().first("token");
     call.respondWhen(
-        work.submit(() -> hash(name, rule, password))
+        work.submit(
+                () -> {
+                  needed.ifPresent(secret -> secret.redeem(token));
+                  return hash(name, rule, password);
+                })
             .thenCompose(hash ->
                 admin.propose(
                     new UsersCommand.PutUser(rule, name, roles, hash, databases, channels),
@@ -210,7 +218,7 @@ public final class UserHandler {
    * may be stale.
    */
   private UserRule rule(ApiExchange call) {
-    if (settings.authentication() && call.user().isEmpty()) {
+    if (isAnonymous(call)) {
       return UserRule.FIRST;
     }
     String text = call.query().first("rule").orElse("new");
@@ -220,6 +228,10 @@ public final class UserHandler {
       }
     }
     throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
+  }
+
+  private boolean isAnonymous(ApiExchange call) {
+    return settings.authentication() && call.user().isEmpty();
   }
 
   private static Set<Role> roles(ApiExchange call) {

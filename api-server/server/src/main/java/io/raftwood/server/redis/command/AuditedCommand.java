@@ -21,6 +21,7 @@ import io.raftwood.server.client.AuditEvent;
 import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
 import java.util.List;
@@ -44,6 +45,8 @@ public final class AuditedCommand {
   private static final String PARTIAL = "partial";
   private static final String REFUSED = "refused";
   private static final String SYNC = "sync";
+  private static final Map<String, Outcome> DENIALS =
+      Map.of("NOAUTH", Outcome.UNAUTHORIZED, "NOPERM", Outcome.FORBIDDEN);
   private static final Pattern FLUSH = Pattern.compile("flush(db|all)", Pattern.CASE_INSENSITIVE);
 
   /** Bounds the search for {@link #FLUSH}, which an I/O thread does. */
@@ -100,6 +103,29 @@ public final class AuditedCommand {
       new AuditedCommand(log, session, call.name())
           .logIntent(call.in(selected).data().orElseThrow(), outcome(error));
     }
+  }
+
+  /** Logs any {@code call} whose {@code error} denies access, unless {@link #refused} has. */
+  public static void denied(
+      SharedContext shared, Session session, ParsedRequest call, RedisReply.Error error) {
+    if (error.code().equals(LoginCommands.WRONG.code())
+        && LoginCommands.NAMES.contains(call.name())) {
+      String user = shared.access().loggable(LoginCommands.claimedUser(session, call));
+      Outcome outcome =
+          error.equals(LoginCommands.WRONG) ? Outcome.UNAUTHORIZED : Outcome.PASSWORD_DELAYED;
+      shared.audit().add(AuditEvent.failedLogin(user, session.client(), outcome));
+    } else if (DENIALS.containsKey(error.code()) && !hasOwnLine(call)) {
+      Outcome outcome = DENIALS.get(error.code());
+      shared
+          .audit()
+          .add(AuditEvent.denied(userOf(session), session.client(), call.name(), outcome));
+    }
+  }
+
+  private static boolean hasOwnLine(ParsedRequest call) {
+    return call.name().equals(SYNC)
+        || call.data().filter(AuditedCommand::isAudited).isPresent()
+            && !call.has(CommandFlag.SCRIPT);
   }
 
   /** Logs an admitted {@code SYNC}, when told on any thread whether its file is being sent. */
@@ -180,12 +206,10 @@ public final class AuditedCommand {
       // FUNCTION LOAD replies with a name.
       return reply.equals(RedisReply.OK) || reply instanceof RedisReply.Bulk ? OK : REFUSED;
     }
-    return switch (error.code()) {
-      case "NOAUTH" -> Outcome.UNAUTHORIZED.token();
-      case "NOPERM" -> Outcome.FORBIDDEN.token();
-      default ->
-          error.message().startsWith(RedisErrors.partialFlush("").message()) ? PARTIAL : REFUSED;
-    };
+    if (DENIALS.containsKey(error.code())) {
+      return DENIALS.get(error.code()).token();
+    }
+    return error.message().startsWith(RedisErrors.partialFlush("").message()) ? PARTIAL : REFUSED;
   }
 
   /** Logs the flush that {@code call} names; a script names it in its text. */

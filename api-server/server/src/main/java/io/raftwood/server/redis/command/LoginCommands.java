@@ -14,6 +14,7 @@ import io.raftwood.server.redis.resp.RespReply;
 import io.raftwood.server.redis.session.Failures;
 import io.raftwood.server.redis.session.LocalCommand;
 import io.raftwood.server.redis.session.LocalCommand.Within;
+import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.PortMode;
 import io.raftwood.server.redis.session.Refusals;
 import io.raftwood.server.redis.session.Session;
@@ -31,7 +32,7 @@ public final class LoginCommands {
   /** The commands that can log a client in. */
   public static final Set<String> NAMES = Set.of("hello", "auth");
 
-  private static final RedisReply.Error WRONG =
+  static final RedisReply.Error WRONG =
       new RedisReply.Error("WRONGPASS", "invalid username-password pair or user is disabled.");
   private static final RedisReply.Error NO_PASSWORD =
       RedisReply.Error.of(
@@ -74,17 +75,27 @@ public final class LoginCommands {
     return out -> out.bulk(session.userName());
   }
 
+  /** The user that a well-formed {@code AUTH} or {@code HELLO} logs in as. */
+  static String claimedUser(Session session, ParsedRequest call) {
+    List<Bytes> arguments = call.request().arguments();
+    return call.name().equals("auth")
+        ? credentials(arguments).user()
+        : greeting(session, arguments).login().map(Credentials::user).orElse("");
+  }
+
+  private static Credentials credentials(List<Bytes> auth) {
+    Bytes user = auth.size() == 3 ? auth.get(1) : Bytes.utf8(Session.DEFAULT_USER);
+    return Credentials.of(user, auth.getLast());
+  }
+
   private static CompletableFuture<RespReply> auth(Session session, List<Bytes> arguments) {
     if (arguments.size() > 3) {
       throw LocalCommand.refused("syntax error");
     }
-    boolean named = arguments.size() == 3;
-    if (!named && !session.user().isAsked()) {
+    if (arguments.size() == 2 && !session.user().isAsked()) {
       throw new RedisSyntaxException(NO_PASSWORD);
     }
-    Bytes user = named ? arguments.get(1) : Bytes.utf8(Session.DEFAULT_USER);
-    Credentials login = Credentials.of(user, arguments.getLast());
-    return logIn(session, login, done -> out -> out.status("OK"));
+    return logIn(session, credentials(arguments), done -> out -> out.status("OK"));
   }
 
   private static CompletableFuture<RespReply> hello(Session session, List<Bytes> arguments) {
@@ -170,18 +181,20 @@ public final class LoginCommands {
       Session session, Credentials login, Function<ConnectionUser, RespReply> then) {
     ConnectionUser user = session.user();
     if (!user.isAsked()) {
-      boolean known = login.user().equals(Session.DEFAULT_USER);
-      return CompletableFuture.completedFuture(known ? then.apply(user) : out -> out.reply(WRONG));
+      if (!login.user().equals(Session.DEFAULT_USER)) {
+        throw new RedisSyntaxException(WRONG);
+      }
+      return CompletableFuture.completedFuture(then.apply(user));
     }
     CompletableFuture<Optional<Login>> found = user.find(login.user(), login.password());
     Executor executor = found.isDone() ? Runnable::run : session.executor();
     return found.handleAsync(
         (known, failure) -> {
           if (failure != null) {
-            return out -> out.reply(Failures.error(Failure.of(failure)));
+            throw new RedisSyntaxException(Failures.error(Failure.of(failure)));
           }
           if (known.isEmpty()) {
-            return out -> out.reply(WRONG);
+            throw new RedisSyntaxException(WRONG);
           }
           user.become(known.get());
           session.noteUser();

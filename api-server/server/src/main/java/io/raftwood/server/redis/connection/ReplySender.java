@@ -7,6 +7,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.redis.command.AuditedCommand;
 import io.raftwood.server.redis.command.SubscribeCommands;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.RespReply;
@@ -81,6 +82,9 @@ record ReplySender(
 
   /** Returns the bytes that the client gets. */
   private long write(ParsedRequest call, RedisReply reply) {
+    if (reply instanceof RedisReply.Error error) {
+      AuditedCommand.denied(context.shared(), session, call, error);
+    }
     long before = out.length();
     outFor(call).reply(reply);
     return out.length() - before;

@@ -5,7 +5,6 @@ import io.raftwood.kv.redis.ChannelSet;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.redis.pubsub.Delivery;
-import io.raftwood.redis.pubsub.KeyspaceNotifications;
 import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.pubsub.Subscriber;
 import io.raftwood.redis.pubsub.Topic;
@@ -225,8 +224,7 @@ public final class Subscriptions {
       subscriber
           .flatMap(Subscriber::poll)
           .filter(next -> has(next.topic()))
-          .filter(next -> KeyspaceNotifications.isVisible(next.channel(), databases))
-          .filter(next -> channels.contains(next.channel()))
+          .filter(next -> next.reaches(databases, channels))
           .ifPresent(next -> push(next, out));
       if (toFlush > 0 && --toFlush == 0) {
         completeFlush();

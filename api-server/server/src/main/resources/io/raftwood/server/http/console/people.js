@@ -87,7 +87,7 @@ async function list(root, refusal) {
       name,
       roles.join(', '),
       databases?.join(', ') ?? 'all',
-      channels ? channels.join(', ') || 'none' : 'all',
+      channels ? channels.join(', ') || 'none' : databases ? 'default' : 'all',
       oldPassword ? 'new and old' : 'one',
       ...(changes ? [button(`Remove ${name}`, () => remove(name), 'danger')] : []),
     ]);

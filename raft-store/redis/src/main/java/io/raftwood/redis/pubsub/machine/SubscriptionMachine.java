@@ -141,7 +141,7 @@ public final class SubscriptionMachine implements Machine {
 
   private static void report(ApplyContext context, SubscriptionCommand notice) {
     Bytes payload = SubscriptionCommand.LAYOUT.encode(notice);
-    context.changes().message(Message.Scope.INTERNAL, SubscriptionCommand.NOTICES, payload);
+    context.changes().message(Message.Scope.INTERNAL, 0, SubscriptionCommand.NOTICES, payload);
   }
 
   /** The rows are bounded, and workers need their subscriptions to drain a full disk. */
