@@ -49,9 +49,27 @@ final class NodeReadiness {
     warmth.tell(node.runtime.transport());
     firstUser.tick();
     readiness.tick();
+    endFounding();
+  }
+
+  private void endFounding() {
+    if (node.data.isFounding() && hasDefaults()) {
+      node.membership.later(node.data::endFounding);
+    }
+  }
+
+  /** Whether the cluster has all that its founders give it. */
+  private boolean hasDefaults() {
+    return node.levels.isServed()
+        && node.levels.control().obstacle().isEmpty()
+        && !node.cluster.isRuleExpected()
+        && !loops.defaults().areDue()
+        && loops.zones().obstacle().isEmpty();
   }
 
   List<HealthCheck> checks() {
+    // Whoever sees the node ready may restart it before the next tick.
+    endFounding();
     List<HealthCheck> own = new ArrayList<>(readiness.checks());
     loops.zones().obstacle().ifPresent(why -> own.add(new HealthCheck("zone", false, why)));
     List<HealthCheck> checks = new ArrayList<>(warmth.addTo(own));

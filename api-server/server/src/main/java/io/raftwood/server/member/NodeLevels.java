@@ -42,9 +42,6 @@ public final class NodeLevels implements MetaLevel {
   /** How long to wait for a new cluster's first raise; one that takes longer is blocked. */
   private static final Duration BEGINNING = Duration.ofSeconds(15);
 
-  /** How much longer a cluster counts as new. One that is raised later had older builds. */
-  private static final Duration FOUNDING = Duration.ofMinutes(5);
-
   private final DataDirectory data;
   private final ReplicaHost replicas;
   private final JoinLevelGuard newcomers;
@@ -132,7 +129,7 @@ public final class NodeLevels implements MetaLevel {
   /** Whether a new cluster awaits its first raise. Founders note the newest level beforehand. */
   private boolean beginning() {
     NodeIdentity self = data.current();
-    return self.starts() == 1
+    return (self.starts() == 1 || data.isFounding())
         && self.index() == 0
         && data.level() == FeatureLevel.NEWEST
         && begun.filter(end -> !end.passed()).isPresent()
@@ -141,14 +138,7 @@ public final class NodeLevels implements MetaLevel {
 
   @Override
   public boolean hasJustFounded() {
-    NodeIdentity self = data.current();
-    long overdueNanos = begun.map(end -> System.nanoTime() - end.nanoTime()).orElse(0L);
-    return self.starts() == 1
-        && self.formation()
-            .flatMap(formation -> formation.member(self.name()))
-            .filter(member -> member.incarnation().equals(self.incarnation()))
-            .isPresent()
-        && overdueNanos <= (isServed() ? FOUNDING.toNanos() : 0);
+    return data.isFounding();
   }
 
   private int highest() {

@@ -7,7 +7,10 @@ public interface MetaLevel {
   /** The level of this node's replica of the meta group, which begins at 1 with each replay. */
   int level();
 
-  /** Whether this process has founded the cluster a moment ago. Never so after an upgrade. */
+  /**
+   * Whether this node has founded the cluster, and has yet to see it with all its defaults. That
+   * outlasts a restart, and is never so after an upgrade.
+   */
   boolean hasJustFounded();
 
   /** Whether the meta group has been raised to a level that is served, as far as is known here. */

@@ -33,18 +33,21 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
   public static final String IDENTITY_FILE = "identity";
 
   private static final String TEMPORARY_FILE = "identity.tmp";
+  private static final String FOUNDING_FILE = "founding";
   private static final int INCARNATION_BYTES = 16;
 
   private final Path directory;
   private final FileChannel lockChannel;
   private volatile NodeIdentity identity;
   private volatile int level;
+  private volatile boolean founding;
 
   private DataDirectory(Path directory, FileChannel lockChannel, IdentityFile.Content content) {
     this.directory = directory;
     this.lockChannel = lockChannel;
     this.identity = content.identity();
     this.level = content.level();
+    this.founding = Files.exists(directory.resolve(FOUNDING_FILE));
   }
 
   /**
@@ -95,7 +98,40 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
   @Override
   public synchronized void save(NodeIdentity changed) {
     boolean founds = changed.phase() == FormationPhase.PREPARED;
+    if (founds && !founding) {
+      Path mark = directory.resolve(FOUNDING_FILE);
+      try {
+        DurableFiles.write(mark, new byte[0]);
+      } catch (IOException e) {
+        throw new DataDirectoryException("cannot write " + IoErrors.describe(mark, e), e);
+      }
+      founding = true;
+    }
     write(new IdentityFile.Content(changed, founds ? FeatureLevel.NEWEST : level));
+  }
+
+  /**
+   * Whether this incarnation has agreed to found its cluster, in this start or an earlier one, and
+   * {@link #endFounding} has not been called since.
+   */
+  public boolean isFounding() {
+    NodeIdentity self = identity;
+    return founding
+        && self.formation()
+            .flatMap(formation -> formation.member(self.name()))
+            .filter(member -> member.incarnation().equals(self.incarnation()))
+            .isPresent();
+  }
+
+  /** Notes that the new cluster has all its defaults. */
+  public synchronized void endFounding() {
+    Path mark = directory.resolve(FOUNDING_FILE);
+    try {
+      Files.deleteIfExists(mark);
+    } catch (IOException e) {
+      throw new DataDirectoryException("cannot delete " + IoErrors.describe(mark, e), e);
+    }
+    founding = false;
   }
 
   @Override
