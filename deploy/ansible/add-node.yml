@@ -1,7 +1,8 @@
 ---
 # Adds a host to the cluster and gives it its share of replicas and leaders:  ansible-playbook add-node.yml -e node=n4
 # Or several hosts, and splits the data groups to fill them:                   ... -e node=n4,n5,n6 -e grow=true
-# grow_groups=N and grow_force=true are --groups and --force of raftwood admin grow.
+# grow_groups=N, grow_force=true and grow_end_history=true are --groups, --force and --end-history of
+# raftwood admin grow.
 # The host is at the end of the inventory already. Safe to repeat. The other nodes get its address into their
 # cluster.initial-nodes, and are not restarted.
 - name: Announce the node
@@ -21,6 +22,7 @@
       vars:
         raftwood_playbook_options:
           grow: {type: bool}
+          grow_end_history: {type: bool}
           grow_force: {type: bool}
           grow_groups: {type: int}
 
@@ -56,6 +58,12 @@
         name: raftwood
         tasks_from: nodes.yml
 
+    # A node that lists only itself refuses to add another.
+    - name: Update the seed list
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: seeds.yml
+
     - name: Add the node
       ansible.builtin.command:
         argv:
@@ -78,11 +86,6 @@
       loop_control:
         loop_var: new
         label: "{{ new.name }}"
-
-    - name: Update the seed list
-      ansible.builtin.include_role:
-        name: raftwood
-        tasks_from: seeds.yml
 
 - name: Start the node
   hosts: "{{ node | default('nobody') }}"
@@ -120,6 +123,7 @@
         argv: >-
           {{ [raftwood_program, 'admin', 'grow', '--wait', '-e', raftwood_endpoints]
           + (['--groups', grow_groups | string] if grow_groups is defined else [])
+          + (['--end-history'] if grow_end_history | default(false) | raftwood_bool else [])
           + (['--force'] if grow_force | default(false) | raftwood_bool else []) }}
       environment: "{{ raftwood_environment }}"
       register: growth

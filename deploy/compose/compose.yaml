@@ -21,6 +21,7 @@ x-settings: &settings
   # Sentinel gives out the published ports, for clients on this machine.
   RAFTWOOD_REDIS_ANNOUNCE_HOST: 127.0.0.1
   # Passed on only if your shell or a .env file sets them. All nodes get the same value.
+  # Without them, a node keeps its history and its last level-raise-delay.
   RAFTWOOD_CLUSTER_FOUNDING_WAIT:
   RAFTWOOD_CLUSTER_LEVEL_RAISE_DELAY:
   RAFTWOOD_HISTORY_MAX_BYTES:

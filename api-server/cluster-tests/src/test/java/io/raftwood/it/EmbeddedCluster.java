@@ -54,7 +54,7 @@ public final class EmbeddedCluster implements Cluster {
   }
 
   public LoadedConfig config(int i) {
-    return ConfigLoader.load(
+    return ConfigLoader.loadNode(
         Optional.of(node(i).config()),
         spec.environments().getOrDefault(i, Map.of()),
         List.of("node.warm-up=0s", "cluster.founding-wait=0s", "log.file=" + node(0).log()));

@@ -2,6 +2,7 @@ package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.IoErrors;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.control.ControlLoops;
@@ -9,6 +10,7 @@ import io.raftwood.membership.growth.CensusTaker;
 import io.raftwood.membership.growth.GuardClient;
 import io.raftwood.membership.growth.Surveyor;
 import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.StoredLocalNode;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.GroupDiskSpace;
@@ -20,11 +22,15 @@ import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.routing.ForwardService;
 import io.raftwood.routing.LocalReplicas;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.admin.HealingAudit;
 import io.raftwood.server.cache.CacheMembership;
+import io.raftwood.server.config.HistoryConfig;
+import io.raftwood.server.config.KeptSettings;
+import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
 import io.raftwood.server.disk.DiskGuards;
@@ -46,6 +52,7 @@ import io.raftwood.server.warmup.WarmUp;
 import io.raftwood.storage.DiskReads;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -80,13 +87,14 @@ final class NodeReplication implements AutoCloseable {
   final NodeLevels levels;
   final CacheMembership cache;
 
-  NodeReplication(ServerConfig config, Optional<TlsIdentity> identity, NodeExits exits) {
+  NodeReplication(LoadedConfig loaded, Optional<TlsIdentity> identity, NodeExits exits) {
+    ServerConfig config = loaded.config();
     String self = config.node().name();
     Path directory = config.node().dataDir();
     longQueries.setRejectedExecutionHandler((task, pool) -> {
       throw new OverloadedException("too many long queries are queued");
     });
-    data = DataDirectory.open(directory, self, ServerNode.STATE_ENTRIES);
+    data = open(loaded);
     tablets =
         new RocksDbTabletStore(
             directory.resolve(ServerNode.TABLETS),
@@ -127,7 +135,7 @@ final class NodeReplication implements AutoCloseable {
     lag =
         new VoterLag(
             cluster, board, System::nanoTime, ConfigTranslation.lagBounds(config.hustdb()));
-    membership = new NodeMembership(runtime, data, wishes(config), cluster, board, replicas, exits);
+    membership = new NodeMembership(runtime, data, wishes(loaded), cluster, board, replicas, exits);
     levels =
         new NodeLevels(
             runtime,
@@ -147,9 +155,35 @@ final class NodeReplication implements AutoCloseable {
     cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
   }
 
-  private static NodeMembership.Wishes wishes(ServerConfig config) {
+  private static DataDirectory open(LoadedConfig loaded) {
+    Path directory = loaded.config().node().dataDir();
+    var data =
+        DataDirectory.open(directory, loaded.config().node().name(), ServerNode.STATE_ENTRIES);
+    try {
+      // Release 1.3.0 has noted no retention that could be kept.
+      if (loaded.resolved(HistoryConfig.RETENTION).isDefault()
+          && ReplicaDirectory.anyHasHistory(directory.resolve(ServerNode.RAFT))) {
+        data.close();
+        throw new DataDirectoryException(
+            directory
+                + " has history, but history.retention is not set: set it as before to keep the"
+                + " history, or to 0 to delete it");
+      }
+      KeptSettings.write(loaded);
+      return data;
+    } catch (IOException e) {
+      data.close();
+      throw new DataDirectoryException("cannot use " + IoErrors.describe(directory, e), e);
+    }
+  }
+
+  private static NodeMembership.Wishes wishes(LoadedConfig loaded) {
+    ServerConfig config = loaded.config();
     return new NodeMembership.Wishes(
-        ConfigTranslation.plan(config), config.cluster().foundingWait(), config.cache().enabled());
+        ConfigTranslation.plan(config),
+        loaded::seedsOnlyItself,
+        config.cluster().foundingWait(),
+        config.cache().enabled());
   }
 
   /** Routes this node's requests, and serves those that other nodes forward. */

@@ -104,7 +104,7 @@ public final class ServerNode implements AutoCloseable {
   ServerNode(LoadedConfig loaded, NodeExits endings) {
     ServerConfig config = loaded.config();
     Optional<TlsIdentity> identity = ConfigTranslation.identity(config.tls());
-    node = new NodeReplication(config, identity, endings);
+    node = new NodeReplication(loaded, identity, endings);
     warmUp = new WarmUp(config, node.runtime);
     drainDelay = config.node().drainDelay();
     RequestRouter router = node.route(config, warmUp);

@@ -75,7 +75,8 @@ final class NodesCommand extends CommandGroup {
       description = {
         "Adds a node to the cluster map. Start the node afterwards.",
         "Its data directory must be empty, and its initial-nodes must name itself and a running"
-            + " node. It hosts data only after replace, spread, or a drain of another node."
+            + " node. It hosts data only after replace, spread, or a drain of another node.",
+        "A cluster of one refuses until its node's initial-nodes name the new node too."
       })
   int add(
       @Parameters(paramLabel = "NODE", description = "the new node's name") String node,
@@ -83,7 +84,7 @@ final class NodesCommand extends CommandGroup {
       @Option(names = "--raft", required = true, paramLabel = "HOST:PORT") String raft,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
-    int exitCode = addNode(node, http, raft, wait, options);
+    int exitCode = calls(options).change(addition(node, http, raft), Bytes.EMPTY, wait);
     if (!options.json()) {
       PrintWriter err = spec.commandLine().getErr();
       err.printf(
@@ -95,11 +96,10 @@ final class NodesCommand extends CommandGroup {
     return exitCode;
   }
 
-  private int addNode(
-      String node, String http, String raft, WaitOptions wait, AdminOptions options) {
-    String query =
-        parameter("node", node) + "&" + parameter("http", http) + "&" + parameter("raft", raft);
-    return calls(options).change("/admin/nodes/add?" + query, Bytes.EMPTY, wait);
+  private static String addition(String node, String http, String raft) {
+    return "/admin/nodes/add?"
+        + String.join(
+            "&", parameter("node", node), parameter("http", http), parameter("raft", raft));
   }
 
   @Command(
@@ -109,10 +109,11 @@ final class NodesCommand extends CommandGroup {
   int drain(
       @Parameters(paramLabel = "NODE") String node,
       @Mixin ForceOption force,
+      @Mixin EndHistoryOption history,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     String query = parameter("node", node) + force.parameter();
-    return calls(options).change("/admin/nodes/drain?" + query, Bytes.EMPTY, wait);
+    return calls(options).change(history.addTo("/admin/nodes/drain?" + query), Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -135,10 +136,11 @@ final class NodesCommand extends CommandGroup {
       @Parameters(index = "0", paramLabel = "OLD") String old,
       @Parameters(index = "1", paramLabel = "NEW") String next,
       @Mixin ForceOption force,
+      @Mixin EndHistoryOption history,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     String query = parameter("node", old) + "&" + parameter("by", next) + force.parameter();
-    return calls(options).change("/admin/nodes/replace?" + query, Bytes.EMPTY, wait);
+    return calls(options).change(history.addTo("/admin/nodes/replace?" + query), Bytes.EMPTY, wait);
   }
 
   @Command(
@@ -164,7 +166,7 @@ final class NodesCommand extends CommandGroup {
       description = {
         "Adds and removes nodes so that the cluster has exactly the given ones.",
         "Changes nothing if a node that would be removed has not been drained.",
-        "For tools that declare the members, such as the Helm chart."
+        "For tools that then give all nodes this list as cluster.initial-nodes, such as the Helm chart."
       })
   int reconcile(
       @Parameters(
@@ -180,9 +182,9 @@ final class NodesCommand extends CommandGroup {
       remove(node, wait, options);
     }
     for (InitialNode node : difference.missing()) {
-      // Not waited for: the node starts only after this command.
-      addNode(
-          node.name(), node.http().toString(), node.raft().toString(), new WaitOptions(), options);
+      // The tool writes the seed lists and starts the node only after this command.
+      String path = addition(node.name(), node.http().toString(), node.raft().toString());
+      calls(options).change(path + "&force=true", Bytes.EMPTY, new WaitOptions());
     }
     return ExitCode.OK;
   }
@@ -191,9 +193,13 @@ final class NodesCommand extends CommandGroup {
       name = "spread",
       mixinStandardHelpOptions = true,
       description = "Spreads replicas and leadership evenly over all active nodes.")
-  int spread(@Mixin ForceOption force, @Mixin WaitOptions wait, @Mixin AdminOptions options) {
+  int spread(
+      @Mixin ForceOption force,
+      @Mixin EndHistoryOption history,
+      @Mixin WaitOptions wait,
+      @Mixin AdminOptions options) {
     String query = force.parameter().replace('&', '?');
-    return calls(options).change("/admin/groups/spread" + query, Bytes.EMPTY, wait);
+    return calls(options).change(history.addTo("/admin/groups/spread" + query), Bytes.EMPTY, wait);
   }
 
   @Command(

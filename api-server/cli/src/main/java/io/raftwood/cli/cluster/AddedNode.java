@@ -108,7 +108,7 @@ final class AddedNode {
             + ": copy it to "
             + node.http().host()
             + " only; it holds the node's private key",
-        "The other nodes' files are unchanged: copy its cluster.initial-nodes into them.",
+        "The other nodes' files are unchanged: first copy its cluster.initial-nodes into them.",
         "Add the node to the cluster:",
         "  raftwood admin nodes add %s --http %s --raft %s --client-config %s"
             .formatted(node.name(), node.http(), node.raft(), client),

@@ -14,7 +14,7 @@ final class NodeFile {
     InitialNode node = own.node();
     return """
     # One node of a cluster. Every setting: raftwood config docs
-    # Relative paths: those of tls start at this file, data-dir where the node is started.
+    # Relative paths start at this file. For a service, set data-dir to /var/lib/raftwood/data.
     node:
       name: "%s"
       data-dir: "data/%s"

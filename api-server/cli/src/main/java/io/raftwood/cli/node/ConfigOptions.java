@@ -38,6 +38,6 @@ public final class ConfigOptions {
     if (insecure) {
       all.add("insecure=true");
     }
-    return ConfigLoader.load(Optional.ofNullable(file), environment, all);
+    return ConfigLoader.loadNode(Optional.ofNullable(file), environment, all);
   }
 }

@@ -108,7 +108,7 @@ class PlacementCommandsTest {
     assertThat(asked)
         .endsWith(
             "POST /admin/nodes/remove?node=n4",
-            "POST /admin/nodes/add?node=n5&http=h%3A5&raft=r%3A5");
+            "POST /admin/nodes/add?node=n5&http=h%3A5&raft=r%3A5&force=true");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +31,14 @@ class SecondClusterIT {
       PlainHttp http = new PlainHttp(cluster);
       assertThat(http.status(0, "GET", "/put?key=balance&val=100", "", "")).isEqualTo(200);
       grow(cluster);
-      assertThat(cluster.node(0).logLines())
-          .anyMatch(line -> line.contains("cluster.initial-nodes names no other member"));
+
       cluster.kill(0);
+      cluster.node(0).writeConfig(spec, List.of(cluster.node(0)));
+      cluster.launch(0);
+      assertThat(cluster.process(0).awaitExit(LIMIT)).as(cluster::logs).isEqualTo(EXIT_REFUSED);
+      assertThat(cluster.node(0).logLines())
+          .anyMatch(line -> line.contains("refused (NO_SEEDS)") && line.contains(",n3="));
+
       cluster.wipe(0);
 
       cluster.launch(0, Map.of(PackagedProgram.FOUNDING_WAIT, "1m"));
@@ -61,8 +67,13 @@ class SecondClusterIT {
       NodeFiles node = cluster.node(added);
       String http = "127.0.0.1:" + node.httpPort();
       String raft = "127.0.0.1:" + node.raftPort();
-      CommandsHere.Ending said =
-          commands.run("admin nodes add %s --http %s --raft %s".formatted(node.name(), http, raft));
+      String add = "admin nodes add %s --http %s --raft %s".formatted(node.name(), http, raft);
+      if (i == 0) {
+        assertThat(commands.run(add).err())
+            .contains("names only itself", ",%s=%s/%s".formatted(node.name(), http, raft));
+        cluster.node(0).writeConfig(cluster.spec(), List.of(cluster.node(0), node));
+      }
+      CommandsHere.Ending said = commands.run(add);
       assertThat(said.ok()).contains("accepted");
       assertThat(said.err())
           .contains("Add %s=%s/%s to cluster.initial-nodes".formatted(node.name(), http, raft));

@@ -182,7 +182,7 @@ class RefusedPeersIT {
     try (Peer peer = new Peer(context, TlsMigrationStage.REQUIRE)) {
       PlacementAdmin admin = new PlacementAdmin(cluster);
       admin.change(
-          "nodes/add?node=n2&http=127.0.0.1:%d&raft=%s"
+          "nodes/add?force=true&node=n2&http=127.0.0.1:%d&raft=%s"
               .formatted(FreePorts.take(1).get(0), peer.address));
       Await.until("n2 is heard", LIMIT, peer::responded, cluster::logs);
       admin.change("nodes/remove?node=n2");

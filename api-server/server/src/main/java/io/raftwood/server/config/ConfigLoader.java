@@ -1,8 +1,11 @@
 package io.raftwood.server.config;
 
 import io.raftwood.memory.MemoryPlan;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +24,20 @@ public final class ConfigLoader {
   private static final String MEMORY_LIMIT = "RAFTWOOD_MEMORY_LIMIT";
 
   private final Map<String, GivenValue> given = new LinkedHashMap<>();
+  private final Optional<Path> file;
+
+  /** The paths of the file, as they are written there. */
+  private final Map<String, GivenValue> written = new HashMap<>();
+
   private SettingValues values = SettingValues.DEFAULTS;
 
-  private ConfigLoader() {}
+  private ConfigLoader(Optional<Path> file, Map<String, String> environment, List<String> flags) {
+    this.file = file;
+    addMemoryLimit(environment.getOrDefault(MEMORY_LIMIT, ""));
+    file.ifPresent(this::addFile);
+    addEnvironment(environment);
+    flags.forEach(this::addFlag);
+  }
 
   /**
    * Merges and checks.
@@ -35,11 +49,19 @@ public final class ConfigLoader {
    */
   public static LoadedConfig load(
       Optional<Path> file, Map<String, String> environment, List<String> flags) {
-    ConfigLoader loader = new ConfigLoader();
-    loader.addMemoryLimit(environment.getOrDefault(MEMORY_LIMIT, ""));
-    file.ifPresent(loader::addFile);
-    loader.addEnvironment(environment);
-    flags.forEach(loader::addFlag);
+    return new ConfigLoader(file, environment, flags).resolve();
+  }
+
+  /**
+   * Like {@link #load}, for a node of this machine: adds the {@link KeptSettings} of its data
+   * directory, and refuses a path that would miss the node's files.
+   */
+  public static LoadedConfig loadNode(
+      Optional<Path> file, Map<String, String> environment, List<String> flags) {
+    ConfigLoader loader = new ConfigLoader(file, environment, flags);
+    loader.refuseAmbiguousPaths();
+    loader.resolve(NodeConfig.DATA_DIR);
+    KeptSettings.read(loader.values.get(NodeConfig.DATA_DIR)).forEach(loader.given::putIfAbsent);
     return loader.resolve();
   }
 
@@ -65,9 +87,51 @@ public final class ConfigLoader {
 
   private void addFile(Path file) {
     given.putAll(YamlFile.read(file));
-    // A node's configuration and certificates lie in one directory, which may be anywhere.
-    for (Setting<?> setting : TlsConfig.FILES) {
-      given.computeIfPresent(setting.key(), (key, value) -> value.besides(file));
+    // One file must mean one store, wherever the process is started.
+    given.putIfAbsent(
+        NodeConfig.DATA_DIR.key(),
+        new GivenValue(NodeConfig.DATA_DIR.defaultText(), ResolvedSetting.DEFAULT));
+    for (Setting<?> setting : Settings.all()) {
+      GivenValue value = given.get(setting.key());
+      if (setting.isPath() && value != null) {
+        written.put(setting.key(), value);
+        given.put(setting.key(), value.besides(file));
+      }
+    }
+  }
+
+  /**
+   * Up to release 1.3.0 these paths started at the working directory. A node creates them if they
+   * are missing, and would then serve an empty store, or with another password.
+   */
+  private void refuseAmbiguousPaths() {
+    refuseAmbiguous(NodeConfig.DATA_DIR, "identity");
+    refuseAmbiguous(AuthConfig.ADMIN_PASSWORD_FILE, "");
+    refuseAmbiguous(AuthConfig.APP_PASSWORD_FILE, "");
+  }
+
+  /** The former place counts as used if it has {@code entry}; an empty one is the path itself. */
+  private void refuseAmbiguous(Setting<?> setting, String entry) {
+    GivenValue value = written.get(setting.key());
+    GivenValue used = given.get(setting.key());
+    if (value == null || value.text().isEmpty() || !used.origin().equals(value.origin())) {
+      return;
+    }
+    resolve(setting);
+    Path former = Path.of(value.text()).toAbsolutePath();
+    if (Files.exists(former.resolve(entry)) && !isSameFile(former, Path.of(used.text()))) {
+      throw new ConfigException(
+          ("%s: %s '%s' starts at that file, and means %s; but there is a node's data in %s, below"
+                  + " the working directory: write the absolute path of the one to use")
+              .formatted(file.orElseThrow(), setting.key(), value.text(), used.text(), former));
+    }
+  }
+
+  private static boolean isSameFile(Path one, Path other) {
+    try {
+      return Files.isSameFile(one, other);
+    } catch (IOException e) {
+      return false;
     }
   }
 
@@ -101,7 +165,7 @@ public final class ConfigLoader {
     for (Setting<?> setting : Settings.all()) {
       resolved.add(resolve(setting));
     }
-    return new LoadedConfig(ServerConfig.of(values), resolved);
+    return new LoadedConfig(ServerConfig.of(values), resolved, file);
   }
 
   private <T> ResolvedSetting resolve(Setting<T> setting) {

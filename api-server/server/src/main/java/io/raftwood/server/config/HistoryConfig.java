@@ -12,7 +12,7 @@ public record HistoryConfig(SettingValues values) {
           SettingTypes.duration(Duration.ZERO, Duration.ofDays(365)),
           "0ms",
           "How far back 'backup save --at' can reach. The node keeps older snapshots and its log for"
-              + " that long, deleted data included. 0 = off, which deletes the history.");
+              + " that long, deleted data included. 0 = off; setting it deletes the history.");
 
   public Duration retention() {
     return values.get(RETENTION);

@@ -37,8 +37,7 @@ public record NodeConfig(SettingValues values) {
           "node.data-dir",
           SettingTypes.path(),
           "data/server",
-          "Directory for all of the node's data. It is created if it does not exist. A relative"
-              + " path starts at the working directory.");
+          "Directory for all of the node's data. It is created if it does not exist.");
 
   public Path dataDir() {
     return values.get(DATA_DIR);

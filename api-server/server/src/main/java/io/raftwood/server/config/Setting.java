@@ -21,6 +21,11 @@ public record Setting<T>(String key, SettingType<T> type, String defaultText, St
     return parse(defaultText);
   }
 
+  /** Whether it names a file or directory. */
+  public boolean isPath() {
+    return type.isPath();
+  }
+
   /** The allowed form and range, briefly: {@code 1..65535}. */
   public String range() {
     return type.range();

@@ -21,4 +21,9 @@ interface SettingType<T> {
 
   /** The form and the range in a few words: {@code 1..65535}. */
   String range();
+
+  /** Whether a value names a file or directory. */
+  default boolean isPath() {
+    return false;
+  }
 }

@@ -32,10 +32,13 @@ final class SettingTypes {
         value -> value.isEmpty() || allowed.test(value.get()));
   }
 
-  /** A path; relative ones start at the working directory of the process. */
   static SettingType<Path> path() {
     return new Plain<>(
-        "a path", SettingTypes::parsePath, Path::toString, path -> !path.toString().isEmpty());
+        "a path",
+        SettingTypes::parsePath,
+        Path::toString,
+        path -> !path.toString().isEmpty(),
+        true);
   }
 
   /** A path; the empty text stands for none. */
@@ -44,7 +47,8 @@ final class SettingTypes {
         "a path, or empty",
         text -> text.isEmpty() ? Optional.empty() : Optional.of(parsePath(text)),
         value -> value.map(Path::toString).orElse(""),
-        value -> true);
+        value -> true,
+        true);
   }
 
   static SettingType<Boolean> flag() {
@@ -172,8 +176,20 @@ final class SettingTypes {
   }
 
   private record Plain<T>(
-      String range, Function<String, T> parser, Function<T, String> printer, Predicate<T> allowed)
+      String range,
+      Function<String, T> parser,
+      Function<T, String> printer,
+      Predicate<T> allowed,
+      boolean isPath)
       implements SettingType<T> {
+    Plain(
+        String range,
+        Function<String, T> parser,
+        Function<T, String> printer,
+        Predicate<T> allowed) {
+      this(range, parser, printer, allowed, false);
+    }
+
     @Override
     public T parse(String text) {
       return parser.apply(text);

@@ -11,9 +11,15 @@ public final class SettingsDocument {
       A node reads its settings from these sources; a later one overrides an earlier one:
 
       1. the defaults below;
-      2. the YAML file of `--config FILE`;
-      3. environment variables;
-      4. flags: `--set KEY=VALUE`.
+      2. the [kept settings](#kept-settings) of its last start;
+      3. the YAML file of `--config FILE`;
+      4. environment variables;
+      5. flags: `--set KEY=VALUE`.
+
+      A relative path in the file starts at that file, and so does the default of `node.data-dir` if
+      there is a file. In a variable or flag it starts at the working directory. If the file's
+      `node.data-dir` or a password file exists at another place below the working directory, the start
+      is refused: write an absolute path.
 
       An unknown key is an error, in the file and in flags. So is an environment variable that
       begins like a section (`RAFTWOOD_HTTP_...`) or resembles an original setting (`RAFTWOOD_HTTPPORT`,
@@ -50,6 +56,23 @@ public final class SettingsDocument {
       A node does not start with a port beyond loopback that has no authentication, unless
       `insecure` is true (`./raftwood server --insecure`). `auth.enabled` authenticates HTTP and Redis.
       `tls.between-nodes: require` authenticates the Raft port.
+
+      ## Kept settings
+
+      A start that leaves out one of these settings goes on with its last value, which the node keeps in
+      its data directory. To return to the default, set it for one start.
+
+      | setting | is kept if it is | because the default would |
+      |---|---|---|
+      | `history.retention` | above 0 | delete the history |
+      | `history.max-bytes` | above the default | shorten it |
+      | `disk.alarm-free`, with `disk.min-free` | below the default, and history is on | drop it at a disk alarm |
+      | `auth.enabled` | true | serve the data without a password |
+      | `redis.allow-flush` | false | allow flushes |
+      | `raft.time-step-max` | below the default | expire records after an outage |
+      | `cluster.level-raise-delay` | above the default | end the chance to roll back |
+
+      ## All settings
 
       | key | environment | default | allowed | meaning |
       |---|---|---|---|---|

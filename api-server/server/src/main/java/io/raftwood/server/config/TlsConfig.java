@@ -1,7 +1,6 @@
 package io.raftwood.server.config;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,12 +9,7 @@ public record TlsConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
 
   public static final Setting<Optional<Path>> CA =
-      SECTION.add(
-          "tls.ca",
-          SettingTypes.optionalPath(),
-          "",
-          "Trusted CA certificates, in PEM. In a configuration file, relative paths of this"
-              + " section start at that file.");
+      SECTION.add("tls.ca", SettingTypes.optionalPath(), "", "Trusted CA certificates, in PEM.");
 
   public Optional<Path> ca() {
     return values.get(CA);
@@ -56,16 +50,6 @@ public record TlsConfig(SettingValues values) {
   public BetweenNodes betweenNodes() {
     return values.get(BETWEEN_NODES);
   }
-
-  /** The settings whose relative paths are resolved against the configuration file. */
-  static final List<Setting<Optional<Path>>> FILES =
-      List.of(
-          CA,
-          CERTIFICATE,
-          KEY,
-          ClientPortsConfig.CA,
-          ClientPortsConfig.CERTIFICATE,
-          ClientPortsConfig.KEY);
 
   /** Checks that the files are complete, and decides what {@code AUTO} means. */
   public TlsConfig {

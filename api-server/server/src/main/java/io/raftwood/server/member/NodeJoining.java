@@ -62,13 +62,15 @@ final class NodeJoining {
   }
 
   /**
-   * Warns once if the cluster of {@code map} has other nodes, and the seed list has none of them.
+   * Warns once if the cluster of {@code map} has other nodes, and the seed list has only former
+   * ones.
    */
   void checkSeeds(ClusterMap map) {
     FormationPlan plan = wishes.plan();
     boolean lost =
         map.epoch() > InitialPlacement.FIRST_EPOCH
             && map.nodes().size() > 1
+            && plan.nodes().size() > 1
             && plan.nodes().stream()
                 .noneMatch(seed -> !seed.name().equals(self.name()) && seed.isListedIn(map));
     if (lost && warned.compareAndSet(false, true)) {

@@ -18,6 +18,7 @@ import io.raftwood.membership.join.HelloService;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.join.RemovalWatch;
+import io.raftwood.membership.join.SeedRules;
 import io.raftwood.membership.join.StartRecorder;
 import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.membership.meta.ClusterCommandService;
@@ -36,6 +37,7 @@ import io.raftwood.membership.report.ReportService;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerChanges;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
@@ -50,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +68,7 @@ public final class NodeMembership implements AutoCloseable {
 
   private static final int NONCE_BYTES = 8;
   private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP_PATIENCE = Duration.ofSeconds(60);
   private static final Duration CLI_PATIENCE = Duration.ofSeconds(60);
 
   private final JRaftRuntime runtime;
@@ -112,9 +116,14 @@ public final class NodeMembership implements AutoCloseable {
    * The settings that concern the cluster.
    *
    * @param plan for forming a new cluster
+   * @param seedsOnlyItself whether the plan of the next start names no other node
    * @param foundingWait for a call of another cluster, before this node founds one alone
    */
-  public record Wishes(FormationPlan plan, Duration foundingWait, boolean cacheEnabled) {}
+  public record Wishes(
+      FormationPlan plan,
+      BooleanSupplier seedsOnlyItself,
+      Duration foundingWait,
+      boolean cacheEnabled) {}
 
   /** Sets the source of the reports' node statistics; to be called before {@link #entered}. */
   public void figures(Supplier<NodeStats> told) {
@@ -123,7 +132,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Executes operators' changes of nodes and placement. */
   public OperatorChanges changes() {
-    return OperatorChanges.of(observer(), meta, runtime.transport());
+    return OperatorChanges.of(observer(), meta, runtime.transport(), wishes.seedsOnlyItself());
   }
 
   /** Executes the group changes that clients of JRaft's {@code CliService} request. */
@@ -266,11 +275,22 @@ public final class NodeMembership implements AutoCloseable {
     StartRecorder recorder = new StartRecorder(self, commands, Bytes.wrap(nonce));
     recorder
         .outcome()
+        .thenCompose(refusal ->
+            refusal.isPresent() ? CompletableFuture.completedFuture(refusal) : checkSeeds(self))
         .thenAccept(refusal -> {
           refusal.ifPresent(endings::refused);
           startRecorded = true;
         });
     tasks.every(RECORDER_TICK_MILLIS, recorder::tick);
+  }
+
+  /** A map from the log's past may have members that are gone, so this catches up first. */
+  private CompletableFuture<Optional<JoinOutcome.Refused>> checkSeeds(NodeIdentity self) {
+    if (wishes.plan().nodes().size() > 1 || self.starts() == 1) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return meta.catchUp(Deadline.after(CATCH_UP_PATIENCE))
+        .thenApply(done -> cluster.map().flatMap(map -> SeedRules.refusal(map, self.name())));
   }
 
   /**

@@ -352,6 +352,7 @@ class ConfigLoaderTest {
     ServerConfig fromFlags =
         load(
                 "node.name=n2",
+                "node.data-dir=" + dir.resolve("data/server"),
                 "raft.port=9083",
                 "cluster.data-groups=3",
                 "cluster.initial-nodes=n1=127.0.0.1:8082/127.0.0.1:9082,"

@@ -55,7 +55,7 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
     Files.createDirectories(directory);
     Map<String, String> values = new TreeMap<>(shape.settings());
     values.put("node.name", name);
-    values.put("node.data-dir", data().toString());
+    values.put("node.data-dir", data().toAbsolutePath().toString());
     values.put("http.host", address.host());
     values.put("http.port", Integer.toString(address.httpPort()));
     values.put("raft.host", raftHost(shape));

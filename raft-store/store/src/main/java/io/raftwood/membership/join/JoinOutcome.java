@@ -51,6 +51,8 @@ public sealed interface JoinOutcome {
     ADDRESS_DIFFERS,
     /** The node would found a cluster alone, but another cluster lists it. */
     CLUSTER_EXISTS,
+    /** The node lists only itself, and would found a second cluster if it lost its disk. */
+    NO_SEEDS,
     /** The cluster has a feature level that this build does not know. */
     BUILD_TOO_OLD
   }

@@ -5,7 +5,6 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.membership.join.JoinOutcome.Reason;
 import io.raftwood.peer.NodeAddress;
-import java.util.stream.Collectors;
 
 /** The messages of all handshake refusals. */
 final class JoinRefusals {
@@ -52,9 +51,7 @@ final class JoinRefusals {
             + map.clusterId()
             + " lists it at these addresses: to rejoin as a replacement, set"
             + " cluster.initial-nodes to "
-            + map.nodes().stream()
-                .map(node -> node.name() + "=" + node.http() + "/" + node.raft())
-                .collect(Collectors.joining(","))
+            + SeedRules.seeds(map)
             + "; to found another cluster, remove the node from that one, or use other addresses");
   }
 

@@ -20,6 +20,7 @@ import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.cluster.placement.ZoneRule;
+import io.raftwood.membership.join.SeedRules;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.peer.PeerTransport;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -47,6 +49,7 @@ public final class OperatorChanges {
   private final Function<Deadline, CompletableFuture<Void>> catchUp;
   private final BiFunction<ClusterCommand, Deadline, CompletableFuture<ClusterResult>> propose;
   private final Consumer<String> handOver;
+  private final BooleanSupplier seedsOnlyItself;
 
   /**
    * Plans on {@code directory} and what {@code groups} shows.
@@ -55,13 +58,16 @@ public final class OperatorChanges {
    * @param propose proposes to the meta group
    * @param handOver asks the leader of a group to hand over to the first wanted voter, without
    *     waiting for it
+   * @param seedsOnlyItself whether this node's seed list names no other node
    */
   public OperatorChanges(
       ClusterDirectory directory,
       GroupObserver groups,
       Function<Deadline, CompletableFuture<Void>> catchUp,
       BiFunction<ClusterCommand, Deadline, CompletableFuture<ClusterResult>> propose,
-      Consumer<String> handOver) {
+      Consumer<String> handOver,
+      BooleanSupplier seedsOnlyItself) {
+    this.seedsOnlyItself = seedsOnlyItself;
     this.directory = directory;
     this.groups = groups;
     this.catchUp = catchUp;
@@ -72,14 +78,19 @@ public final class OperatorChanges {
   /**
    * For a node that reaches the meta group by {@code meta}, and the leaders by {@code transport}.
    */
-  public static OperatorChanges of(GroupObserver groups, MetaClient meta, PeerTransport transport) {
+  public static OperatorChanges of(
+      GroupObserver groups,
+      MetaClient meta,
+      PeerTransport transport,
+      BooleanSupplier seedsOnlyItself) {
     ClusterDirectory directory = groups.directory();
     return new OperatorChanges(
         directory,
         groups,
         meta::catchUp,
         meta::propose,
-        new LeadershipRequests(directory, groups, transport));
+        new LeadershipRequests(directory, groups, transport),
+        seedsOnlyItself);
   }
 
   /** What the plans rest on. */
@@ -255,6 +266,14 @@ public final class OperatorChanges {
 
     @Override
     public Wish add(NodeChange.Add change) {
+      // Beside other members such a node does not start, so no other one needs to be asked.
+      Optional<String> obstacle =
+          !force && seedsOnlyItself.getAsBoolean()
+              ? SeedRules.obstacle(map, change)
+              : Optional.empty();
+      if (obstacle.isPresent()) {
+        throw new PlanRefusedException(obstacle.get());
+      }
       return new Wish(
           new MembershipCommand.AddNode(change.node(), change.http(), change.raft()),
           List.of(),

@@ -113,6 +113,16 @@ public record ReplicaDirectory(Path path, boolean keepsHistory) {
     return path.resolve("history");
   }
 
+  /** Whether one of the replicas' directories in {@code parent} has history. */
+  public static boolean anyHasHistory(Path parent) throws IOException {
+    if (!Files.isDirectory(parent)) {
+      return false;
+    }
+    try (Stream<Path> all = Files.list(parent)) {
+      return all.anyMatch(one -> Files.exists(new ReplicaDirectory(one, true).history()));
+    }
+  }
+
   /** Only while the replica does not run. */
   public void deleteHistory(String why) throws IOException {
     ReplicaHistory.delete(history(), why);

@@ -61,7 +61,7 @@ final class ModelProcess implements HostedReplicas {
             new StatusBoard(world::nanos),
             cacheEnabled || world.scenario.has(Scenario.Defect.CACHE_ALWAYS_COUNTS));
     ports = new ModelPorts(world, node, this);
-    changes = OperatorChanges.of(groups, ports, ports);
+    changes = OperatorChanges.of(groups, ports, ports, () -> false);
     founder = world.nanos() == 0;
     loops =
         new ControlLoops(

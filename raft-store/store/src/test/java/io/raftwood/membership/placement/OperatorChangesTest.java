@@ -58,7 +58,8 @@ class OperatorChangesTest {
             return CompletableFuture.completedFuture(
                 results.isEmpty() ? new ClusterResult.Accepted(2, true) : results.poll());
           },
-          handedOver::add);
+          handedOver::add,
+          () -> false);
 
   OperatorChangesTest() {
     directory.offer(MAP);
