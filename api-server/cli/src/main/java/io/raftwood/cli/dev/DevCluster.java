@@ -14,6 +14,7 @@ import io.raftwood.server.config.NodeConfig;
 import io.raftwood.server.config.RaftConfig;
 import io.raftwood.server.config.RedisConfig;
 import io.raftwood.server.config.Setting;
+import io.raftwood.server.config.Settings;
 import io.raftwood.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -173,12 +174,15 @@ record DevCluster(List<DevNode> nodes, int groups) {
     ConfigLoader.load(Optional.empty(), Map.of(), flags);
   }
 
-  /** The settings in the nodes' files that {@code flags} do not name, as {@code key=value}. */
+  /**
+   * The settings in the nodes' files that {@code flags} do not name, as {@code key=value}. One that
+   * was set to its default has done its work.
+   */
   List<String> settingsMissingIn(List<String> flags) {
     Set<String> named = flags.stream().map(DevCluster::keyOf).collect(Collectors.toSet());
     return nodes.get(0).settings().settings().stream()
-        .filter(one -> !one.isDefault() && !OWNED.contains(one.setting()))
-        .filter(one -> !named.contains(one.setting().key()))
+        .filter(one -> !one.text().equals(one.setting().defaultText()))
+        .filter(one -> !OWNED.contains(one.setting()) && !named.contains(one.setting().key()))
         .map(one -> one.setting().key() + "=" + one.text())
         .toList();
   }
@@ -196,7 +200,8 @@ record DevCluster(List<DevNode> nodes, int groups) {
   private String yaml(DevNode node, List<String> flags, Map<Setting<?>, Map<String, ?>> ofNodes) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put(NodeConfig.NAME.key(), node.name());
-    values.put(NodeConfig.DATA_DIR.key(), node.dataDir().toString());
+    // Relative to the file, so that a cluster that is moved or copied uses its own data.
+    values.put(NodeConfig.DATA_DIR.key(), node.dir().relativize(node.dataDir()).toString());
     values.put(HttpConfig.HOST.key(), node.node().http().host());
     values.put(HttpConfig.PORT.key(), Integer.toString(node.node().http().port()));
     values.put(RaftConfig.HOST.key(), node.node().raft().host());
@@ -210,11 +215,14 @@ record DevCluster(List<DevNode> nodes, int groups) {
         nodes.stream().map(one -> one.node().toString()).collect(Collectors.joining(",")));
     values.put(ClusterConfig.DATA_GROUPS.key(), Integer.toString(groups));
     for (String flag : flags) {
-      String[] parts = flag.split("=", 2);
-      values.put(parts[0].strip(), parts[1].strip());
+      String key = keyOf(flag);
+      String value = flag.split("=", 2)[1].strip();
+      // A flag's path starts at the working directory, but in the file it would start at the file.
+      boolean path = !value.isEmpty() && Settings.find(key).orElseThrow().isPath();
+      values.put(key, path ? Path.of(value).toAbsolutePath().toString() : value);
     }
     StringBuilder yaml =
-        new StringBuilder("# Written by 'raftwood dev', and overwritten at its next start.\n");
+        new StringBuilder("# Written by 'raftwood dev', which changes it at its next start.\n");
     values.forEach((key, value) ->
         yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));
     return yaml.toString();

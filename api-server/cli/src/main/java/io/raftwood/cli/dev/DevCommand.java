@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "[status|stop|kill|start]",
     description = {
       "Runs a local cluster on loopback, for development and for trying out failures.",
-      "Without --detach it runs until Ctrl-C and then stops the nodes. Data is kept for the next"
+      "Without --detach it runs until Ctrl-C and then stops the nodes. Data and settings are kept for the next"
           + " start in the same directory."
     },
     footerHeading = "%nExamples:%n",
@@ -92,7 +92,9 @@ public final class DevCommand implements Runnable {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "A setting of all nodes; may be repeated. See docs/reference/configuration.md.")
+      description =
+          "A setting of all nodes, which later starts keep; may be repeated. See"
+              + " docs/reference/configuration.md.")
   private List<String> flags = new ArrayList<>();
 
   // One option for all forms of the command: "dev --data DIR stop" and "dev stop --data DIR".
@@ -253,26 +255,25 @@ public final class DevCommand implements Runnable {
     DevCluster cluster = DevCluster.plan(dir(), wanted);
     Map<Setting<?>, Map<String, ?>> ofNodes = new HashMap<>();
     ofNodes.put(NodeConfig.ZONE, zones.choose(cluster, old));
-    DevCluster.requireUsable(flags);
+    List<String> settings = withEarlierSettings(old);
+    DevCluster.requireUsable(settings);
     boolean kept = old.isPresent();
     DevProcesses.requireFreePorts(cluster.nodes(), () -> otherPorts(wanted, kept));
     discarded.ifPresent(DevCluster::delete);
-    old.ifPresent(this::warnOfDroppedSettings);
     ofNodes.putAll(first.choose(cluster, claims::tryClaim, err()));
-    cluster.write(context.environment(), flags, ofNodes);
+    cluster.write(context.environment(), settings, ofNodes);
     return cluster;
   }
 
-  /** Such a start turns passwords off, or deletes the history. */
-  private void warnOfDroppedSettings(DevCluster old) {
-    List<String> dropped = old.settingsMissingIn(flags);
-    if (!dropped.isEmpty()) {
-      err()
-          .println(
-              "raftwood: warning: starting without the last start's --set "
-                  + String.join(" --set ", dropped)
-                  + "; unlike 'dev', 'dev start' keeps the settings");
+  /** The flags, and those of the last start that they do not replace. */
+  private List<String> withEarlierSettings(Optional<DevCluster> old) {
+    List<String> all =
+        new ArrayList<>(old.map(cluster -> cluster.settingsMissingIn(flags)).orElse(List.of()));
+    if (!all.isEmpty()) {
+      err().println("keeping --set " + String.join(" --set ", all));
     }
+    all.addAll(flags);
+    return all;
   }
 
   /** Suggests free ports. A cluster that has data cannot change its ports. */

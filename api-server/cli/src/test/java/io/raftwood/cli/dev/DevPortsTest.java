@@ -121,17 +121,40 @@ class DevPortsTest {
   }
 
   @Test
-  void aStartNamesTheSettingsThatItDrops() throws IOException {
-    Path home = Files.createDirectories(directory.resolve("10000/n1")).getParent();
-    DevCluster.plan(home, new DevCluster.Shape(1, 1, 10_000, 10_100))
-        .write(Map.of(), List.of("auth.enabled=true", "history.retention=1h"), Map.of());
-    assertThat(
-            DevCluster.open(home).orElseThrow().settingsMissingIn(List.of("auth.enabled =false")))
-        .containsExactly("history.retention=1h");
+  void aStartKeepsTheSettingsThatItDoesNotName() throws IOException {
+    String options =
+        "--nodes 1 --http-port 10000 --raft-port 10100 --redis-port 0 --data " + directory;
+    prepare(
+        options
+            + " --set auth.enabled=true --set history.retention=1h --set auth.admin-password-file=pw",
+        () -> {});
+    Files.createDirectories(directory.resolve("n1"));
 
-    assertThat(prepare(10_000, 12_000, () -> {}))
-        .contains("warning", "--set auth.enabled=true", "--set history.retention=1h");
-    assertThat(prepare(10_000, 12_000, () -> {})).doesNotContain("warning");
+    assertThat(prepare(options + " --set history.retention=2h", () -> {}))
+        .contains("keeping --set auth.enabled=true");
+    prepare(options, () -> {});
+    assertThat(settings(directory))
+        .containsExactly(
+            "history.retention=2h",
+            "auth.enabled=true",
+            "auth.admin-password-file=" + Path.of("pw").toAbsolutePath());
+
+    prepare(options + " --set history.retention=0", () -> {});
+    assertThat(prepare(options, () -> {})).doesNotContain("history");
+    prepare(options + " --fresh", () -> {});
+    assertThat(settings(directory)).isEmpty();
+  }
+
+  private static List<String> settings(Path home) {
+    return DevCluster.open(home).orElseThrow().settingsMissingIn(List.of());
+  }
+
+  @Test
+  void aClusterThatIsMovedUsesItsOwnData() throws IOException {
+    prepare(10_000, 0, () -> {});
+    Path moved = Files.move(directory.resolve("10000"), directory.resolve("moved"));
+    DevNode node = DevCluster.open(moved).orElseThrow().nodes().get(0);
+    assertThat(node.settings().config().node().dataDir()).isEqualTo(moved.resolve("n1"));
   }
 
   @Test
