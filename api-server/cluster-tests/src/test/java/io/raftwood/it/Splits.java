@@ -22,7 +22,8 @@ public record Splits(Cluster cluster) {
             .findFirst()
             .orElseThrow()
             .getString("name");
-    new PlacementAdmin(cluster).change("split?force=true&group=" + group + "&slot=" + slot);
+    new PlacementAdmin(cluster)
+        .change("split?force=true&end-history=true&group=" + group + "&slot=" + slot);
   }
 
   /** Waits until every node that answers knows that the split at {@code slot} is over. */

@@ -30,6 +30,7 @@ import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.growth.GrowthRequests;
+import io.raftwood.membership.growth.HistoryKeepers;
 import io.raftwood.membership.healing.Healer;
 import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.peer.PeerMessageKind;
@@ -94,7 +95,10 @@ final class NodeAdmin implements ClusterAdmin {
     this.controls = controls;
     String self = controls.node();
     changes = node.membership.changes();
-    growth = new GrowthRequests(node.cluster, loops.surveyor(), node.membership.meta());
+    var keepers = new HistoryKeepers(archives.isOn(), loops.surveyor(), node.levels::level);
+    node.runtime.serve(PeerMessageKind.KEEPS_HISTORY, keepers);
+    growth =
+        new GrowthRequests(node.cluster, loops.surveyor(), node.membership.meta(), keepers::any);
     limits = new LimitRequests(eviction, growth::census, router, node.longQueries);
     time =
         new NodeTime(

@@ -1,6 +1,7 @@
 package io.raftwood.admin;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.Survey;
@@ -18,6 +19,12 @@ import java.util.function.Function;
 public interface GrowthAdmin {
   /** A survey with a growth goal, and what the operator should know about its splits. */
   record Plan(Survey survey, List<String> warnings) {}
+
+  /** The same, but its changes may end the history. Those of this one are refused for that. */
+  GrowthAdmin endingHistory();
+
+  /** Fails with a refusal if a node keeps history that giving a group these voters would end. */
+  CompletableFuture<Void> demandHistory(List<GroupPreference> moves);
 
   /** Surveys the cluster; changes nothing. */
   CompletableFuture<Survey> look();

@@ -105,7 +105,9 @@ public enum Feature {
   /** Data groups know the limits of databases, and let no key grow above its database's. */
   KEY_LIMITS(10),
   /** JSON's filters, empty paths, merges and large integers have the results of RedisJSON 8.8. */
-  EXACT_JSON(10);
+  EXACT_JSON(10),
+  /** Nodes tell each other whether they keep history, before a change that would end it. */
+  HISTORY_GUARD(10);
 
   private final int level;
 

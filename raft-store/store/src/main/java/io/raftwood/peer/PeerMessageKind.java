@@ -40,6 +40,8 @@ public enum PeerMessageKind {
   USAGE(33),
   /** The receiver is to store its counts of atomic requests in the split guard now. */
   GUARD_FLUSH(35),
+  /** Whether the receiver keeps history. */
+  KEEPS_HISTORY(45),
   /** The sizes of limited databases in the groups that the sender leads, and its recent reads. */
   DATABASE_USAGE(109),
   /** The recent metrics that the receiver keeps. */

@@ -57,6 +57,7 @@ final class GroupsCommand extends CommandGroup {
       @Parameters(index = "0", paramLabel = "GROUP") String group,
       @Parameters(index = "1..*", arity = "1..*", paramLabel = "NODE") List<String> voters,
       @Mixin ForceOption force,
+      @Mixin EndHistoryOption history,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     String query =
@@ -65,7 +66,7 @@ final class GroupsCommand extends CommandGroup {
             + PlacementClient.parameter("voters", String.join(",", voters))
             + force.parameter();
     return new PlacementClient(streams, spec, options)
-        .change("/admin/groups/place?" + query, Bytes.EMPTY, wait);
+        .change(history.addTo("/admin/groups/place?" + query), Bytes.EMPTY, wait);
   }
 
   private int print(String path, AdminOptions options) {

@@ -50,6 +50,7 @@ final class GrowCommand implements Callable<Integer> {
   @Option(names = "--cancel", description = "Stop growing. Finished splits and moves stay.")
   private boolean cancel;
 
+  @Mixin private EndHistoryOption history;
   @Mixin private WaitOptions wait;
   @Mixin private AdminOptions options;
 
@@ -57,10 +58,7 @@ final class GrowCommand implements Callable<Integer> {
   public Integer call() {
     checkOptions();
     ApiClient calls = options.client();
-    if (!cancel) {
-      warnOfHistory(calls);
-    }
-    String query = "?force=" + force + (groups == null ? "" : "&groups=" + groups);
+    String query = history.addTo("?force=" + force + (groups == null ? "" : "&groups=" + groups));
     String path =
         cancel ? "/admin/grow/cancel" : (dryRun ? "/admin/plan/grow" : "/admin/grow") + query;
     String body = dryRun ? calls.get(path) : calls.post(path, Bytes.EMPTY);
@@ -71,12 +69,16 @@ final class GrowCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     report.response().warnings().forEach(warning -> err.println("warning: " + warning));
     err.flush();
+    if (!cancel && !history.isGiven() && !report.response().steps().isEmpty()) {
+      warnOfHistory(calls);
+    }
     if (wait.wanted()) {
       new GrowthWait(spec, options, calls).follow(report.response().epoch(), wait);
     }
     return ExitCode.OK;
   }
 
+  /** Nodes of release 1.3.0 do not refuse such a plan. */
   private void warnOfHistory(ApiClient calls) {
     boolean kept =
         calls
@@ -95,9 +97,9 @@ final class GrowCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    if (cancel && (dryRun || force || groups != null)) {
+    if (cancel && (dryRun || force || history.isGiven() || groups != null)) {
       throw CommandFailedException.usage(
-          "--cancel cannot be combined with --groups, --dry-run or --force");
+          "--cancel cannot be combined with --groups, --dry-run, --force or --end-history");
     }
     if (dryRun && wait.wanted()) {
       throw CommandFailedException.usage("--dry-run cannot be combined with --wait");

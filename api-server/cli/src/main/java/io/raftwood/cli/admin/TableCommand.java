@@ -52,10 +52,11 @@ final class TableCommand extends CommandGroup {
       })
   int apply(
       @Parameters(paramLabel = "FILE", description = "- = standard input") Path file,
+      @Mixin EndHistoryOption history,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
     return new PlacementClient(streams, spec, options)
-        .change("/admin/table/apply", Bytes.wrap(content(file)), wait);
+        .change(history.addTo("/admin/table/apply"), Bytes.wrap(content(file)), wait);
   }
 
   private byte[] content(Path file) {

@@ -184,7 +184,8 @@ public class PointInTimeIT {
     assertThat(commands.run("backup save " + file + " --at meta=1").err())
         .contains("data-0, data-1");
     assertThat(file).doesNotExist();
-    assertThat(commands.run("admin grow --dry-run").err()).contains("ends the history");
+    assertThat(commands.run("admin grow --groups 3 --force --dry-run").err())
+        .contains("ends the history");
   }
 
   private Path newFile() {

@@ -153,7 +153,7 @@ class FormerDataIT {
       assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
-      commands.run("admin grow --groups 3 --wait" + ada).ok();
+      commands.run("admin grow --groups 3 --end-history --wait" + ada).ok();
       assertThat(commands.run("admin status" + ada).ok()).contains("data-2");
       assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);

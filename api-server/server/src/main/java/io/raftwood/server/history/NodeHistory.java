@@ -60,6 +60,10 @@ public final class NodeHistory implements HistoryViews, AutoCloseable {
     budget = new HistoryBudget(config.retention(), config.maxBytes());
   }
 
+  public boolean isOn() {
+    return config.enabled();
+  }
+
   /** Begins to keep the history within its limits, and to export its metrics, if it is on. */
   public void start(PrometheusRegistry registry) {
     if (config.enabled()) {

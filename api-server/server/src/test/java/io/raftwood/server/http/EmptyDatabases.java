@@ -4,6 +4,7 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.LimitAdmin;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.Survey;
@@ -34,6 +35,16 @@ record EmptyDatabases(ClusterAdmin admin) implements GrowthAdmin, LimitAdmin {
   public CompletableFuture<List<DatabaseLimit>> all() {
     return CompletableFuture.completedFuture(
         Collections.nCopies(KvLimits.DATABASES, DatabaseLimit.NONE));
+  }
+
+  @Override
+  public GrowthAdmin endingHistory() {
+    return this;
+  }
+
+  @Override
+  public CompletableFuture<Void> demandHistory(List<GroupPreference> moves) {
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override

@@ -107,7 +107,10 @@ final class AdminEndpoints {
 
   /** Begins a split; throws if it is rejected or fails. */
   void split(String group, int cut) throws IOException {
-    ask("POST", "/admin/split?group=" + group + "&slot=" + cut + "&force=true", TIMEOUT);
+    ask(
+        "POST",
+        "/admin/split?group=" + group + "&slot=" + cut + "&force=true&end-history=true",
+        TIMEOUT);
   }
 
   /** Begins to pin a database, or without a slot to unpin it; throws if that is rejected. */

@@ -2,6 +2,7 @@ package io.raftwood.membership.growth;
 
 import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.GrowthGoal;
@@ -36,13 +37,68 @@ import java.util.stream.Stream;
 /**
  * Turns an operator's growth request into a command for the meta group: plans it on the newest map,
  * and again if the map has moved on meanwhile. Runs on any node.
+ *
+ * @param history tells whether there is history that a change must not end
  */
-public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaClient meta)
+public record GrowthRequests(
+    ClusterDirectory directory,
+    Surveyor surveyor,
+    MetaClient meta,
+    Supplier<CompletableFuture<Boolean>> history)
     implements GrowthAdmin {
   private static final int REPETITIONS_MAX = 5;
+  private static final String SPLIT = "a split";
 
   /** A command, and the survey that it rests on. */
   private record Planned(Survey survey, ChangeGrowth command) {}
+
+  @Override
+  public GrowthAdmin endingHistory() {
+    return new GrowthRequests(
+        directory, surveyor, meta, () -> CompletableFuture.completedFuture(false));
+  }
+
+  @Override
+  public CompletableFuture<Void> demandHistory(List<GroupPreference> moves) {
+    return unlessHistory(
+        moves.stream()
+            .flatMap(move ->
+                directory.map().flatMap(map -> map.group(move.group())).stream()
+                    .flatMap(group -> departure(group, move.voters()).stream()))
+            .findFirst());
+  }
+
+  /** A new replica begins its history anew, so a group keeps its own only if a voter stays. */
+  private static Optional<String> departure(GroupRecord group, List<String> voters) {
+    return !group.slots().isEmpty() && Collections.disjoint(group.voters(), voters)
+        ? Optional.of("moving all replicas of " + group.name())
+        : Optional.empty();
+  }
+
+  /** What in {@code goal} would end the history. */
+  private static Optional<String> historyEnd(ClusterMap map, GrowthGoal goal) {
+    return goal.targets().size() > map.dataGroups().size()
+        ? Optional.of(SPLIT)
+        : goal.targets().stream()
+            .flatMap(target -> departure(target.groupIn(map), target.voters()).stream())
+            .findFirst();
+  }
+
+  private CompletableFuture<Void> unlessHistory(Optional<String> end) {
+    if (end.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return history
+        .get()
+        .thenAccept(kept -> {
+          if (kept) {
+            throw new PlanRefusedException(
+                end.get()
+                    + " ends the history, so that 'backup save --at' cannot go back before it: save"
+                    + " what you need, then add --end-history (HTTP: end-history=true)");
+          }
+        });
+  }
 
   @Override
   public CompletableFuture<Survey> look() {
@@ -152,9 +208,11 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
         .thenApply(choice)
         .thenCompose(
             goal -> withGoal(map, goal.isMetBy(map) ? Optional.empty() : Optional.of(goal)))
-        .thenApply(planned -> {
-          planned.command().goal().ifPresent(goal -> demandSplits(planned.survey(), goal));
-          return planned;
+        .thenCompose(planned -> {
+          Optional<GrowthGoal> wanted = planned.command().goal();
+          wanted.ifPresent(goal -> demandSplits(planned.survey(), goal));
+          return unlessHistory(wanted.flatMap(goal -> historyEnd(map, goal)))
+              .thenApply(allowed -> planned);
         });
   }
 
@@ -198,7 +256,8 @@ public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, Meta
           GrowthPlanner.refuse(survey.splitObstacle(parent, cut, force));
           return new Planned(
               survey, ChangeGrowth.of(map, Optional.empty()).with(new SplitStep.Begin(group, cut)));
-        });
+        })
+        .thenCompose(planned -> unlessHistory(Optional.of(SPLIT)).thenApply(allowed -> planned));
   }
 
   private CompletableFuture<Planned> planCancel(ClusterMap map) {

@@ -66,7 +66,11 @@ final class Operator {
 
   private GrowthRequests growth() {
     ModelProcess node = endpoint();
-    return new GrowthRequests(node.directory, node.ports.surveyor(), node.ports);
+    return new GrowthRequests(
+        node.directory,
+        node.ports.surveyor(),
+        node.ports,
+        () -> CompletableFuture.completedFuture(false));
   }
 
   CompletableFuture<String> pin(int database, int slot) {

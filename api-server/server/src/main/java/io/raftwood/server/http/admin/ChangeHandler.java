@@ -3,6 +3,8 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
+import io.raftwood.cluster.GroupPreference;
+import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * {@code admin/nodes/...}, {@code admin/leader/...}, {@code admin/groups/spread|place} and {@code
@@ -77,11 +80,34 @@ public final class ChangeHandler {
             "GET",
             "admin/plan/" + path,
             OutcomeGroup.ADMIN,
-            call -> call.respond(reply(admin.plan(change.apply(call), force(call))))));
+            call -> plan(call, change.apply(call))));
   }
 
   private void make(ApiExchange call, NodeChange change) {
-    call.respondWhen(admin.change(change, force(call), call.deadline()), ChangeHandler::reply);
+    boolean force = force(call);
+    Deadline deadline = call.deadline();
+    // Without a map there is no plan, and the change says why.
+    List<GroupPreference> moves =
+        admin.clusterMap().isPresent() ? admin.plan(change, force).groups() : List.of();
+    respond(call, moves, () -> admin.change(change, force, deadline));
+  }
+
+  private void plan(ApiExchange call, NodeChange change) {
+    NodeChangeResult plan = admin.plan(change, force(call));
+    respond(call, plan.groups(), () -> CompletableFuture.completedFuture(plan));
+  }
+
+  /** Responds with {@code result}, unless {@code moves} would end the history. */
+  private void respond(
+      ApiExchange call,
+      List<GroupPreference> moves,
+      Supplier<CompletableFuture<NodeChangeResult>> result) {
+    CompletableFuture<Reply> reply =
+        GrowthHandler.growth(admin, call)
+            .demandHistory(moves)
+            .thenCompose(allowed -> result.get())
+            .thenApply(ChangeHandler::reply);
+    call.respondWhen(GrowthHandler.orRefusal(reply, Outcome.CHANGE_REFUSED), done -> done);
   }
 
   static boolean force(ApiExchange call) {
@@ -130,8 +156,7 @@ public final class ChangeHandler {
       SlotTableMap groups = new SlotTableMap(map.get());
       if (groups.needsGrowth(table)) {
         CompletableFuture<Reply> grown =
-            admin
-                .growth()
+            GrowthHandler.growth(admin, call)
                 .apply(newest -> new SlotTableMap(newest).targets(table), call.deadline())
                 .thenApply(survey -> growing(survey.map().epoch()));
         call.respondWhen(GrowthHandler.orRefusal(grown, Outcome.INVALID_TABLE), reply -> reply);

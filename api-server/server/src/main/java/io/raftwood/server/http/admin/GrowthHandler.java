@@ -1,6 +1,7 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.GrowthAdmin.Plan;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.cluster.ClusterMap;
@@ -45,11 +46,13 @@ public final class GrowthHandler {
         planRoute(
             "GET",
             "plan/grow",
-            call -> admin.growth().plan(groups(call), ChangeHandler.force(call), call.deadline())),
+            call ->
+                growth(admin, call).plan(groups(call), ChangeHandler.force(call), call.deadline())),
         planRoute(
             "POST",
             "grow",
-            call -> admin.growth().grow(groups(call), ChangeHandler.force(call), call.deadline())),
+            call ->
+                growth(admin, call).grow(groups(call), ChangeHandler.force(call), call.deadline())),
         route("POST", "grow/cancel", call -> admin.growth().cancel(call.deadline())),
         route("POST", "split", this::split));
   }
@@ -72,6 +75,13 @@ public final class GrowthHandler {
                 reply -> reply));
   }
 
+  /** The growth that {@code call} allows: only {@code end-history} lets it end the history. */
+  static GrowthAdmin growth(ClusterAdmin admin, ApiExchange call) {
+    return call.query().first("end-history").filter("true"::equals).isPresent()
+        ? admin.growth().endingHistory()
+        : admin.growth();
+  }
+
   /** Maps a rejected plan or an invalid table to {@code outcome}. */
   static CompletableFuture<Reply> orRefusal(CompletableFuture<Reply> reply, Outcome outcome) {
     return reply.exceptionallyCompose(failure -> {
@@ -92,7 +102,7 @@ public final class GrowthHandler {
   private CompletableFuture<Survey> split(ApiExchange call) {
     String group = AdminParameters.required(call, "group");
     int slot = (int) AdminParameters.number(call, "slot", Slot.COUNT);
-    return admin.growth().split(group, slot, ChangeHandler.force(call), call.deadline());
+    return growth(admin, call).split(group, slot, ChangeHandler.force(call), call.deadline());
   }
 
   private Reply status(Plan plan) {

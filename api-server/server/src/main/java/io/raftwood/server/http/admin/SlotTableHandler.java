@@ -135,8 +135,7 @@ public final class SlotTableHandler {
 
   private CompletableFuture<Reply> grow(ApiExchange call, SlotTable table) {
     return GrowthHandler.orRefusal(
-        admin
-            .growth()
+        GrowthHandler.growth(admin, call)
             .apply(map -> new SlotTableMap(map).targets(table), call.deadline())
             .thenApply(survey -> Reply.of(Outcome.OK)),
         Outcome.INVALID_TABLE);
@@ -158,9 +157,13 @@ public final class SlotTableHandler {
     } catch (InvalidTableException | PlanRefusedException e) {
       return spend(call, id, e);
     }
-    return admin
-        .propose(new PlacementCommand.RedeemTableId(id, wish, map.get().epoch()), call.deadline())
-        .thenCompose(result -> redeemed(call, id, table, repetitions, result));
+    var redemption = new PlacementCommand.RedeemTableId(id, wish, map.get().epoch());
+    return GrowthHandler.orRefusal(
+        GrowthHandler.growth(admin, call)
+            .demandHistory(wish)
+            .thenCompose(allowed -> admin.propose(redemption, call.deadline()))
+            .thenCompose(result -> redeemed(call, id, table, repetitions, result)),
+        Outcome.INVALID_TABLE);
   }
 
   /** An epoch mismatch (after a node has started, say) leaves the id valid, so retry. */
