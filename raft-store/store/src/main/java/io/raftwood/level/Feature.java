@@ -109,7 +109,9 @@ public enum Feature {
   /** A message names its publisher's databases, and a user can be granted all channels. */
   PRIVATE_MESSAGES(10),
   /** The meta group remembers the names of removed users. */
-  REMOVED_USERS(10);
+  REMOVED_USERS(10),
+  /** Nodes tell each other whether they keep history, before a change that would end it. */
+  HISTORY_GUARD(10);
 
   private final int level;
 
