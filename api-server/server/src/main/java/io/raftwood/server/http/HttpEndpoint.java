@@ -95,7 +95,7 @@ public final class HttpEndpoint {
             shared.replies(),
             metrics,
             new AccessControl(shared.access()),
-            new CrossSiteGuard(settings.access().names()),
+            new CrossSiteGuard(settings.access().names(), shared.access().on()),
             shared.slow(),
             shared.audit(),
             shared.sampler(),

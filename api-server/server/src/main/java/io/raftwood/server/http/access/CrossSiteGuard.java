@@ -22,9 +22,15 @@ public final class CrossSiteGuard {
   private static final String LOCAL = "localhost";
 
   private final Set<String> names;
+  private final boolean authentication;
 
-  /** Serves browsers under {@code names}, addresses and {@code localhost}. */
-  public CrossSiteGuard(Set<String> names) {
+  /**
+   * Serves browsers under {@code names}, addresses and {@code localhost}.
+   *
+   * @param authentication whether clients have to authenticate
+   */
+  public CrossSiteGuard(Set<String> names, boolean authentication) {
+    this.authentication = authentication;
     this.names =
         names.stream()
             .map(CrossSiteGuard::plain)
@@ -35,13 +41,16 @@ public final class CrossSiteGuard {
   /** Why the request is refused, or empty. */
   public Optional<Reply> refusal(HttpServerExchange exchange) {
     Optional<FetchMetadata> browser = RequestHead.conduit(exchange).browser();
-    return browser.isEmpty() ? Optional.empty() : refusal(browser.get(), exchange);
+    return browser.isEmpty()
+        ? Optional.empty()
+        : refusal(browser.get(), isFromThisMachine(exchange));
   }
 
-  private Optional<Reply> refusal(FetchMetadata marks, HttpServerExchange exchange) {
+  Optional<Reply> refusal(FetchMetadata marks, boolean local) {
     boolean unsure = marks.site().isEmpty() && marks.origin().isEmpty();
-    if (unsure && !isFromThisMachine(exchange)) {
-      // The client may be a program, and remote programs may use any host name for the node.
+    if (unsure && !local && authentication) {
+      // The client may be a program, and a page under another name has no password. Without
+      // passwords the source proves nothing: a container sees its host's browser as a remote one.
       return Optional.empty();
     }
     if (isForeign(marks)) {
