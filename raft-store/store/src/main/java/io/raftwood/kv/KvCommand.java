@@ -50,7 +50,9 @@ public sealed interface KvCommand {
 
   /** How a command changes a member's score. */
   enum ScoreChange {
-    /** Replaces the score. An equal one changes nothing, not even the version. */
+    /**
+     * Replaces the score. An equal one is no write, unless it {@link SetScore#renews} the expiry.
+     */
     SET,
     /** The new one is added; a missing member counts as 0. */
     ADD,
@@ -63,9 +65,21 @@ public sealed interface KvCommand {
    *
    * @param id a sorted set's member
    * @param expectedVersion u32
+   * @param renews whether the version is checked and the expiry is set even if the score is equal,
+   *     from level 10; true for every {@code ttl} that hustdb does not have
    */
-  record SetScore(RecordId id, ScoreChange change, long score, Ttl ttl, long expectedVersion)
+  record SetScore(
+      RecordId id, ScoreChange change, long score, Ttl ttl, long expectedVersion, boolean renews)
       implements KvCommand {
+    public SetScore {
+      renews = renews || ttl.rule() != Ttl.Rule.CAPPED;
+    }
+
+    /** Renews only if {@code ttl} implies it. */
+    public SetScore(RecordId id, ScoreChange change, long score, Ttl ttl, long expectedVersion) {
+      this(id, change, score, ttl, expectedVersion, false);
+    }
+
     /** With a time to live by hustdb's rule. */
     public SetScore(
         RecordId id, ScoreChange change, long score, long ttlSeconds, long expectedVersion) {

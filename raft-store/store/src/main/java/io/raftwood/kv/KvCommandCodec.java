@@ -147,7 +147,8 @@ public final class KvCommandCodec {
         }
         long score = reader.u64();
         RecordId scored = RecordFields.readId(reader, kind);
-        return new KvCommand.SetScore(scored, SCORE_CHANGES[change], score, ttl, expected);
+        return new KvCommand.SetScore(
+            scored, SCORE_CHANGES[change], score, ttl, expected, extended);
       case SET_MEMBER:
         return new KvCommand.Put(RecordFields.readId(reader, kind), Bytes.EMPTY, ttl, expected);
       default:
@@ -202,7 +203,8 @@ public final class KvCommandCodec {
     @Override
     public Bytes setScore(KvCommand.SetScore command) {
       require(command.id().kind() == RecordKind.SORTED_SET_MEMBER, "a score of this kind");
-      int operation = formOf(WRITE, command.ttl());
+      // Older builds decode the extended form too, so no sender has to ask for the level.
+      int operation = command.renews() ? WRITE + EXTENDED : WRITE;
       ByteWriter writer =
           start(command.id(), operation, command.expectedVersion(), command.ttl(), 1 + Long.BYTES);
       writer.u8(command.change().ordinal()).u64(command.score());

@@ -102,6 +102,10 @@ public enum Feature {
   SAFE_BATCHES_AND_KEYS(10),
   /** hustdb's reads and writes of a key that is a Redis object fail as of the wrong kind. */
   WRONG_KIND_KEYS(10),
+  /** Setting a member's score again can check its version and renew its expiry. */
+  RENEWED_SCORES(10),
+  /** The revocation of a node's certificates outlasts its removal. */
+  LASTING_REVOCATIONS(10),
   /** Data groups know the limits of databases, and let no key grow above its database's. */
   KEY_LIMITS(10),
   /** JSON's filters, empty paths, merges and large integers have the results of RedisJSON 8.8. */

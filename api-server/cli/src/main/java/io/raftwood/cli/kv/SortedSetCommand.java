@@ -54,7 +54,7 @@ final class SortedSetCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Sets the score of MEMBER and prints its version.",
-        "Setting the same score again changes neither version nor expiry."
+        "The version stays if neither the score nor the expiry changes."
       },
       footer = {"", "  raftwood kv zset add board bob -5"})
   int add(

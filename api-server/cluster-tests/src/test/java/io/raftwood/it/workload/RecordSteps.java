@@ -118,7 +118,7 @@ public final class RecordSteps {
     switch (id.kind()) {
       case SORTED_SET_MEMBER:
         ScoreChange change = ScoreChange.values()[random.nextInt(3)];
-        return new KvCommand.SetScore(id, change, number(), 0, expectedVersion(id));
+        return setScore(id, change, number(), expectedVersion(id));
       case SET_MEMBER:
         return new KvCommand.Put(id, Bytes.EMPTY, 0, expectedVersion(id));
       case HASH_FIELD:
@@ -130,6 +130,17 @@ public final class RecordSteps {
         break;
     }
     return new KvCommand.Put(id, value(), 0, expectedVersion(id));
+  }
+
+  /** Sends no stale version with an equal score: that outcome depends on the feature level. */
+  private KvCommand setScore(RecordId id, ScoreChange change, long score, long version) {
+    long expected =
+        model(id.slot())
+            .live(id)
+            .filter(held -> change == ScoreChange.SET && held.score() == score)
+            .map(held -> version == 0 ? 0 : Math.max(version, held.version()))
+            .orElse(version);
+    return new KvCommand.SetScore(id, change, score, 0, expected);
   }
 
   private KvQuery query() {

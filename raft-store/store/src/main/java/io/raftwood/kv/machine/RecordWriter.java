@@ -74,7 +74,7 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     StoredRecord record = new StoredRecord(context, command.id());
     OptionalLong score = liveScore(record);
     long current = liveVersion(record);
-    if (isUnchanged(command, score, current)) {
+    if (isUnchanged(command, record, score, current)) {
       return new KvResult.Stored(current);
     }
     Optional<KvResult> refusal = refusal(command.id(), record, current, command.expectedVersion());
@@ -90,12 +90,22 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     }
   }
 
-  /** Setting an equal score is not a write, if the expected version is at most the current one. */
-  private static boolean isUnchanged(KvCommand.SetScore command, OptionalLong score, long current) {
-    return command.change() == ScoreChange.SET
-        && score.isPresent()
-        && score.getAsLong() == command.score()
-        && command.expectedVersion() <= current;
+  /**
+   * Setting an equal score is not a write. hustdb's rule ignores its expiry and a stale version.
+   */
+  private boolean isUnchanged(
+      KvCommand.SetScore command, StoredRecord record, OptionalLong score, long current) {
+    if (command.change() != ScoreChange.SET || !score.equals(OptionalLong.of(command.score()))) {
+      return false;
+    }
+    long expected = command.expectedVersion();
+    if (!command.renews() || !Feature.RENEWED_SCORES.isEnabledAt(context.level())) {
+      return expected <= current;
+    }
+    long now = context.clockMillis();
+    long expiry = record.liveAt(now).orElseThrow().expiryMillis();
+    return (expected == 0 || expected == current)
+        && command.ttl().expiryMillis(now, expiry) == expiry;
   }
 
   private static long changed(long score, ScoreChange change, long by) {

@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
@@ -14,6 +15,7 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.Ttl;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.raft.CorruptEntryException;
@@ -37,6 +39,16 @@ class KvMachineTest {
   private final KvMachine machine = new KvMachine();
   private long clock = 1_700_000_000_000L;
   private long revision;
+
+  @Test
+  void belowItsLevelAnEqualScoreRenewsNothing() {
+    MachineRun run = new MachineRun();
+    run.score(KEY, A, 1);
+    run.score(KEY, A, 2);
+    RecordId id = RecordId.scored(KEY, A);
+    KvCommand again = new KvCommand.SetScore(id, ScoreChange.SET, 2, Ttl.after(5), 1, true);
+    assertThat(run.apply(again)).isEqualTo(new KvResult.Stored(2));
+  }
 
   @Nested
   class Put {

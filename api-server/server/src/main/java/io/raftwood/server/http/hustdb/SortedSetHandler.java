@@ -43,7 +43,8 @@ public final class SortedSetHandler {
     ScoreChange change = change(requests.parameters().signed64(call.query(), "opt").orElse(0));
     Ttl ttl = change == ScoreChange.SET ? requests.ttl(call) : requests.incrementTtl(call);
     long expected = requests.expectedVersion(call);
-    requests.write(call, id, new KvCommand.SetScore(id, change, score, ttl, expected));
+    boolean renews = change == ScoreChange.SET && !requests.dialect().strict();
+    requests.write(call, id, new KvCommand.SetScore(id, change, score, ttl, expected, renews));
   }
 
   /** The sign of {@code opt} decides. */
