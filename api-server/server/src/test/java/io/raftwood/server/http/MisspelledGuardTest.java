@@ -67,7 +67,7 @@ class MisspelledGuardTest {
             "/put?key=k&ver=1&version=77",
             "/put?key=k&ver=0&Ver=77",
             "/get?key=k&version=77&idempotency_key=1",
-            "/cache/put?key=k&ver=77")) {
+            "/cache/put?key=k&ver=0&verbose=1")) {
       assertThat(post(target, "v").status()).as(target).isEqualTo(200);
     }
   }

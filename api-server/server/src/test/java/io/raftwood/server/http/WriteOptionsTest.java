@@ -79,6 +79,64 @@ class WriteOptionsTest {
   }
 
   @Test
+  void theSameScoreRenewsTheExpiryAndChecksTheVersion() throws IOException {
+    assertThat(sameScore("ttl=60").header("Version")).isEqualTo("1");
+    server.store.passTime(5000);
+    assertThat(sameScore("keep-ttl=true").header("Version")).isEqualTo("1");
+    assertThat(sameScore("ttl=60").header("Version")).isEqualTo("2");
+    assertThat(ask("zscore", "").header("Ttl")).isEqualTo("60");
+    assertThat(sameScore("ver=1&keep-ttl=true").header("Error")).isEqualTo("version-conflict");
+    assertThat(sameScore("ver=2").header("Version")).isEqualTo("3");
+    assertThat(ask("zscore", "").header("Ttl")).isEmpty();
+    assertThat(sameScore("").header("Version")).isEqualTo("3");
+    assertThat(sameScore("ver=2").header("Error")).isEqualTo("version-conflict");
+  }
+
+  @Test
+  void inStrictModeTheSameScoreChangesNothing() throws IOException {
+    server.close();
+    server = new TestServer(TestServer.settings().with(HustdbDialect.STRICT));
+    ask("zadd", "");
+    ask("zadd", "");
+    assertThat(server.ask("POST", "/zadd?tb=t&key=m&score=2&ver=1&ttl=5").status()).isEqualTo(200);
+    server.store.passTime(6000);
+    assertThat(ask("zscore", "").header("Version")).isEqualTo("2");
+  }
+
+  private Response sameScore(String options) throws IOException {
+    return server.ask("POST", "/zadd?tb=t&key=m&score=1&" + options);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "put, ver=7",
+    "put, Version=7",
+    "put, keep-ttl=true",
+    "del, ver=7",
+    "hdel, ver=7",
+    "expire, keep-ttl=true&ttl=5",
+    "persist, ttl=5",
+    "append, ttl=5",
+    "hset, ttl=5",
+    "hset, keep-ttl=false",
+    "hincrby, expires-in=5",
+    "hincrbyfloat, ttl=5"
+  })
+  void theCacheRefusesWhatItCannotDo(String write, String options) throws IOException {
+    assertThat(ask("cache/" + write, options).header("Error"))
+        .isEqualTo("malformed-parameter:" + options.split("=", -1)[0]);
+  }
+
+  @Test
+  void theCacheDoesWhatItCan() throws IOException {
+    ask("cache/put", "expires-in=60&ttl=5&keep-ttl=false&ver=0");
+    assertThat(ask("cache/append", "keep-ttl=true&ttl=0").status()).isEqualTo(200);
+    assertThat(ask("cache/ttl", "").text()).isEqualTo("60");
+    ask("cache/expire", "expires-in=90");
+    assertThat(ask("cache/ttl", "").text()).isEqualTo("90");
+  }
+
+  @Test
   void anExpiryThatIsNoneIsRefused() throws IOException {
     for (String wrong : List.of("0", "-1", "90d", "9000000000000001", "5&keep-ttl=true")) {
       assertThat(ask("put", "expires-in=" + wrong).header("Error"))

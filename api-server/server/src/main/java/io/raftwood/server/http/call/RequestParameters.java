@@ -7,6 +7,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HustdbDialect;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -180,14 +181,17 @@ public final class RequestParameters {
         call.bundle());
   }
 
-  /**
-   * Rejects a misspelling of {@code guard} in a write that lacks it. Strict mode ignores unknown
-   * parameters as the original does, except in batches, which the original does not have.
-   */
+  /** Rejects a misspelling of {@code guard} in a write that lacks it. */
   public void refuseMisspelled(ApiExchange call, Guard guard) {
-    if (!dialect.strict() || call.bundle().isPresent()) {
-      guard.refuseMisspelled(call.query().names());
-    }
+    guard.refuseMisspelled(checkedNames(call));
+  }
+
+  /**
+   * The names of the parameters that may be refused. Strict mode ignores unknown ones as the
+   * original does, except in batches, which the original does not have.
+   */
+  public List<String> checkedNames(ApiExchange call) {
+    return dialect.strict() && call.bundle().isEmpty() ? List.of() : call.query().names();
   }
 
   /**

@@ -52,13 +52,16 @@ public final class CacheHandler {
   }
 
   private Route write(String name, CommandReader command) {
-    Consumer<ApiExchange> handler = call -> requests.write(call, command.read(call));
-    return Route.any("cache/" + name, OutcomeGroup.CACHE_WRITE, handler);
+    return Route.any("cache/" + name, OutcomeGroup.CACHE_WRITE, writer(name, command));
   }
 
   private Route writeWithBody(String name, CommandReader command) {
-    Consumer<ApiExchange> handler = call -> requests.write(call, command.read(call));
-    return Route.withBody("cache/" + name, OutcomeGroup.CACHE_WRITE, handler);
+    return Route.withBody("cache/" + name, OutcomeGroup.CACHE_WRITE, writer(name, command));
+  }
+
+  private Consumer<ApiExchange> writer(String name, CommandReader command) {
+    boolean setsExpiry = name.equals("put") || name.equals("expire");
+    return call -> requests.write(call, command.read(call), setsExpiry);
   }
 
   private CacheCommand put(ApiExchange call) {

@@ -11,6 +11,7 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
@@ -74,20 +75,26 @@ public final class CacheRequests {
     return value;
   }
 
-  /** {@code ttl} in seconds, 1 or more. */
+  /** {@code expires-in}, else {@code ttl}, in seconds; 1 or more. */
   long ttl(ApiExchange call) {
-    return seconds(text(call, "ttl"));
+    String name = ttlName(call);
+    return seconds(name, text(call, name));
   }
 
-  /** {@code ttl} in seconds; 0 = absent. */
+  /** Like {@link #ttl}; 0 = absent. */
   long optionalTtl(ApiExchange call) {
-    return parameters.raw(call.query(), "ttl").map(CacheRequests::seconds).orElse(0L);
+    String name = ttlName(call);
+    return parameters.raw(call.query(), name).map(text -> seconds(name, text)).orElse(0L);
   }
 
-  private static long seconds(String text) {
+  private String ttlName(ApiExchange call) {
+    return parameters.raw(call.query(), "expires-in").isPresent() ? "expires-in" : "ttl";
+  }
+
+  private static long seconds(String name, String text) {
     OptionalLong seconds = StrictNumbers.whole(PercentCode.raw(text));
     if (seconds.isEmpty() || seconds.getAsLong() < 1) {
-      throw malformed("ttl");
+      throw malformed(name);
     }
     return Math.min(seconds.getAsLong(), CacheLimits.TTL_SECONDS_MAX);
   }
@@ -133,8 +140,32 @@ public final class CacheRequests {
         found -> found.value().dispatch(REPLIES).freshAs(found, options.consistency()));
   }
 
-  /** Executes {@code command} and responds. */
-  void write(ApiExchange call, CacheCommand command) {
+  /** Refuses the parameters of records that ask for what this write does not do. */
+  private void refuseUnmet(ApiExchange call, boolean setsExpiry) {
+    for (String name : parameters.checkedNames(call)) {
+      boolean unmet =
+          switch (name) {
+            case "keep-ttl" -> parameters.flag(call.query(), name, false) == setsExpiry;
+            case "ttl", "expires-in" -> !setsExpiry && !isZero(call, name);
+            default -> Guard.VERSION.isMeantBy(name) && !isZero(call, name);
+          };
+      if (unmet) {
+        throw malformed(name);
+      }
+    }
+  }
+
+  private boolean isZero(ApiExchange call, String name) {
+    return parameters.raw(call.query(), name).equals(Optional.of("0"));
+  }
+
+  /**
+   * Executes {@code command} and responds.
+   *
+   * @param setsExpiry whether the command has the request's TTL
+   */
+  void write(ApiExchange call, CacheCommand command, boolean setsExpiry) {
+    refuseUnmet(call, setsExpiry);
     RequestOptions options = parameters.writeOptions(call);
     call.respondWhen(
         service.store().execute(command, options),
