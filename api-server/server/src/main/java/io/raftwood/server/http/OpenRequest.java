@@ -11,6 +11,7 @@ import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongRequestListener;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -21,6 +22,7 @@ import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.StreamedResponse;
+import io.raftwood.server.http.framing.RequestConduit;
 import io.raftwood.top.Subject;
 import io.undertow.server.ExchangeCompletionListener;
 import io.undertow.server.HttpServerExchange;
@@ -231,8 +233,19 @@ final class OpenRequest
   @Override
   public Optional<String> header(String name) {
     return name.equals(IdempotencyKey.HEADER)
-        ? RequestHead.conduit(exchange).idempotencyKey()
+        ? idempotencyKey()
         : Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
+  }
+
+  /** Only writes ask for it. Strict mode ignores unknown headers where the original does. */
+  private Optional<String> idempotencyKey() {
+    RequestConduit head = RequestHead.conduit(exchange);
+    if (head.mayMisspellKey()
+        && !(context.settings().dialect().strict() && route.family().ofHustdb())) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(
+          exchange.getRequestHeaders().getHeaderNames().stream().map(Object::toString).toList());
+    }
+    return head.idempotencyKey();
   }
 
   @Override

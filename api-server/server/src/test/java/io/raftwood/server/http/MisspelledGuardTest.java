@@ -73,6 +73,32 @@ class MisspelledGuardTest {
   }
 
   @Test
+  void aMisspelledHeaderIsRefusedByEveryKindOfWrite() throws IOException {
+    for (String name : List.of("X-Idempotency-Key", "idempotency_key", "IdempotentKey")) {
+      for (String write :
+          List.of("put", "del", "cache/append", "batch", "txn", "dt/drop", "dt/load")) {
+        assertThat(withHeaders("/" + write + "?key=k&tree_id=t", name + ": 1").header("Error"))
+            .as(write)
+            .startsWith("misspelled-guard:" + name + ", use the header Idempotency-Key");
+      }
+    }
+    assertThat(server.store.commands()).isEmpty();
+    for (String headers :
+        List.of("X-Idempotency-Key: 1\r\nIdempotency-Key: 1", "Idempotency-Note: 1")) {
+      assertThat(withHeaders("/put?key=k", headers).status()).isEqualTo(200);
+    }
+    assertThat(withHeaders("/get?key=k", "X-Idempotency-Key: 1").status()).isEqualTo(200);
+  }
+
+  private Response withHeaders(String target, String headers) throws IOException {
+    String form = "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 9\r\n";
+    try (RawClient client = server.connect()) {
+      client.send(RawClient.head("POST", target, form + headers) + "tree_id=t");
+      return client.read(false).orElseThrow();
+    }
+  }
+
+  @Test
   void inABatchOnlyThatLineFails() throws IOException {
     String lines =
         String.join(
@@ -115,6 +141,10 @@ class MisspelledGuardTest {
   void strictModeIgnoresThemWhereTheOriginalDoes() throws IOException {
     server.close();
     server = new TestServer(TestServer.settings().with(HustdbDialect.STRICT));
+    assertThat(withHeaders("/cache/hset?tb=t&key=k&ttl=5", "X-Idempotency-Key: 1").status())
+        .isEqualTo(200);
+    assertThat(withHeaders("/batch", "X-Idempotency-Key: 1").header("Error"))
+        .startsWith("misspelled-guard:");
     assertThat(post("/put?key=k&version=77&idempotency_key=1", "first").status()).isEqualTo(200);
     assertThat(post("/batch", PUT + ",\"version\":77}").text()).contains("misspelled-guard:");
     assertThat(server.store.value(Bytes.utf8("k"))).contains(Bytes.utf8("first"));

@@ -34,7 +34,11 @@ public interface ApiExchange {
     return Optional.empty();
   }
 
-  /** The first value of a header, one character for each byte. */
+  /**
+   * The first value of a header, one character for each byte.
+   *
+   * @throws RequestRefusedException when asked for an idempotency key whose name is misspelled
+   */
   Optional<String> header(String name);
 
   /** The key that a call within a batch has from the batch's {@code Idempotency-Key}. */

@@ -85,7 +85,7 @@ public enum OutcomeGroup {
   }
 
   /** Whether the endpoints are hustdb's, which catch every path that begins like theirs. */
-  boolean ofHustdb() {
+  public boolean ofHustdb() {
     return this != SCAN
         && this != SERVICE
         && this != CONSOLE

@@ -15,6 +15,7 @@ final class HeadFields {
   private long length;
   private boolean part;
   private Optional<String> idempotencyKey = Optional.empty();
+  private boolean resemblesKey;
   private String host = "";
   private final BrowserFields browser = new BrowserFields();
 
@@ -26,6 +27,7 @@ final class HeadFields {
     length = -1;
     part = false;
     idempotencyKey = Optional.empty();
+    resemblesKey = false;
     host = "";
     browser.forget();
   }
@@ -33,6 +35,7 @@ final class HeadFields {
   /** Records the header that begins at {@code from}, if it is one that this class tracks. */
   void take(ByteBuffer bytes, int from, int colon, int valueEnd) throws BadFramingException {
     browser.take(bytes, from, colon, valueEnd);
+    resemblesKey |= colon - from >= "idempotentkey".length() && beginsLikeKey(bytes, from);
     switch (colon - from) {
       case 4:
         if (is("host", bytes, from)) {
@@ -60,6 +63,11 @@ final class HeadFields {
       default:
         break;
     }
+  }
+
+  /** The name may have {@code X} or {@code X-} in front. */
+  private static boolean beginsLikeKey(ByteBuffer bytes, int from) {
+    return is("idem", bytes, from) || is("idem", bytes, from + 1) || is("idem", bytes, from + 2);
   }
 
   /** Whether the header at {@code from} is called {@code name}, which has as many letters. */
@@ -145,6 +153,11 @@ final class HeadFields {
   /** The value of {@code Idempotency-Key}, with inner whitespace preserved. */
   Optional<String> idempotencyKey() {
     return idempotencyKey;
+  }
+
+  /** Whether there is no {@code Idempotency-Key}, but a header whose name begins like it. */
+  boolean mayMisspellKey() {
+    return resemblesKey && idempotencyKey.isEmpty();
   }
 
   /** The browser's metadata; empty if a program sent the request. */

@@ -87,6 +87,11 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
     return head.known().idempotencyKey();
   }
 
+  /** Whether the present request lacks that header, and has one whose name begins like it. */
+  public boolean mayMisspellKey() {
+    return head.known().mayMisspellKey();
+  }
+
   /** The browser's metadata for the present request; empty if a program sent it. */
   public Optional<FetchMetadata> browser() {
     return head.known().browser();
