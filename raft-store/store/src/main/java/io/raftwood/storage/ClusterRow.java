@@ -17,6 +17,8 @@ public enum ClusterRow {
   NEXT_INDEX(4),
   /** The start of the observation, and a row for each kind of request. */
   SPLIT_GUARD(16),
+  /** A row for the name of each removed node that had certificates revoked. */
+  REVOCATION(28),
   DATABASE_LIMITS(109),
   BACKUP_STATUS(125);
 

@@ -58,7 +58,7 @@ class NodesTest {
   }
 
   @Test
-  void certificatesAreRevokedUntilTheNodeIsForgotten() {
+  void certificatesAreRevokedUntilThatIsUndone() {
     join(4);
     assertThat(apply(new RevokeCertificates("n4", 300))).isEqualTo(accepted(true));
     assertThat(apply(new RevokeCertificates("n4", 300))).isEqualTo(accepted(false));
@@ -69,6 +69,24 @@ class NodesTest {
     assertThat(node("n1").certificatesFrom()).isZero();
     assertThat(apply(new RevokeCertificates("n4", 0))).isEqualTo(accepted(true));
     assertThat(node("n4").certificatesFrom()).isZero();
+  }
+
+  @Test
+  void aRevocationOutlastsTheRemovalOfItsNode() {
+    add(4);
+    assertThat(revokedAfterReturn(300)).as("an old entry keeps its outcome").isZero();
+    level = FeatureLevel.NEWEST;
+    assertThat(revokedAfterReturn(300)).isEqualTo(300);
+    add(5);
+    assertThat(node("n5").certificatesFrom()).isZero();
+    assertThat(revokedAfterReturn(0)).isZero();
+  }
+
+  private long revokedAfterReturn(long from) {
+    apply(new RevokeCertificates("n4", from));
+    leave("n4");
+    assertThat(add(4)).isEqualTo(accepted(true));
+    return node("n4").certificatesFrom();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.raftwood.cluster.ClusterMapCodec;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.level.Feature;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.storage.ClusterRow;
 import io.raftwood.storage.StorageBatch;
@@ -92,8 +93,16 @@ final class ClusterState {
     return batch.get(retiredKey(incarnation)).isPresent();
   }
 
-  /** Retires {@code node} and its cache incarnation, and records which indexes were used. */
-  void bury(NodeRecord node, Optional<CacheMember> memory) {
+  /**
+   * Retires {@code node} and its cache incarnation, and records which indexes were used and which
+   * certificates were revoked.
+   */
+  void bury(NodeRecord node, Optional<CacheMember> memory, int level) {
+    if (Feature.LASTING_REVOCATIONS.isEnabledAt(level)
+        && node.certificatesFrom() != certificatesFrom(node.name())) {
+      batch.put(
+          revocationKey(node.name()), new ByteWriter().varint(node.certificatesFrom()).toBytes());
+    }
     if (node.registered()) {
       retire(node.incarnation(), node.name());
     }
@@ -101,6 +110,15 @@ final class ClusterState {
     int memories = memory.map(member -> member.index() + 1).orElse(0);
     int lives = node.registered() ? node.index() + 1 : node.index();
     storeNextIndex(node.name(), node.raft(), Math.max(lives, memories));
+  }
+
+  /** The {@link NodeRecord#certificatesFrom} of the last removed node called {@code name}, or 0. */
+  long certificatesFrom(String name) {
+    return batch.get(revocationKey(name)).map(row -> new ByteReader(row).varint()).orElse(0L);
+  }
+
+  private static Bytes revocationKey(String name) {
+    return new ByteWriter().raw(ClusterRow.REVOCATION.key()).text(name).toBytes();
   }
 
   /** Remembers that {@code incarnation}, once of the node {@code name}, is gone for good. */

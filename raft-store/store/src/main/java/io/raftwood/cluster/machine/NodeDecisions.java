@@ -42,14 +42,10 @@ final class NodeDecisions {
       return refused("there are " + FormationPlan.NODES_MAX + " nodes, as many as may be");
     }
     List<NodeRecord> nodes = new ArrayList<>(map.nodes());
+    int index = state.nextIndex(command.name(), command.raft());
     nodes.add(
-        new NodeRecord(
-            command.name(),
-            command.http(),
-            command.raft(),
-            NodeRecord.NONE,
-            state.nextIndex(command.name(), command.raft()),
-            0));
+        new NodeRecord(command.name(), command.http(), command.raft(), NodeRecord.NONE, index, 0)
+            .withCertificatesFrom(state.certificatesFrom(command.name())));
     return changed(nodes, map.groups());
   }
 
@@ -166,7 +162,7 @@ final class NodeDecisions {
     if (node.standing() != MemberState.LEAVING) {
       return refused("node " + node.name() + " is not leaving");
     }
-    state.bury(node, map.cache().member(node.name()));
+    state.bury(node, map.cache().member(node.name()), level);
     List<NodeRecord> nodes =
         map.nodes().stream().filter(other -> !other.name().equals(node.name())).toList();
     ClusterMap without =

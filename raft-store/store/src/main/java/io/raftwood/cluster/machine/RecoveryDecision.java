@@ -59,7 +59,7 @@ final class RecoveryDecision {
         // No survivor is drained or removed while there are too few nodes.
         nodes.add(survivor.with(MemberState.ACTIVE));
       } else {
-        state.bury(node, map.cache().member(node.name()));
+        state.bury(node, map.cache().member(node.name()), level);
         cache = cache.without(node.name());
       }
     }
