@@ -7,6 +7,7 @@ import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
+import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
@@ -142,7 +143,7 @@ public final class KvCli extends RecordCommands {
         "",
         "  raftwood kv del --prefix session:      all of them, after confirmation",
         "",
-        "Exit code 7 if any of the keys did not exist."
+        "Exit codes: 7 if any of the keys did not exist, 1 if Redis objects with the prefix stay."
       })
   int del(
       @Mixin ChangeOptions options,
@@ -175,9 +176,9 @@ public final class KvCli extends RecordCommands {
   private int deleteAll(ChangeOptions options, PrefixOptions many, boolean objects) {
     KvSession session = session(options);
     PrefixDeletion records = new PrefixDeletion(session, many.keys(options), "del", "key");
+    RedisKeys keys = new RedisKeys(session::send, 0);
+    Bytes pattern = RedisKeys.beginningWith(many.start(options));
     if (objects) {
-      RedisKeys keys = new RedisKeys(session::send, 0);
-      Bytes pattern = RedisKeys.beginningWith(many.start(options));
       return records.run(
           many,
           streams.in(),
@@ -185,7 +186,14 @@ public final class KvCli extends RecordCommands {
           () -> keys.deleteAll(pattern, RedisKeys.OBJECT));
     }
     int exitCode = records.run(many, streams.in());
-    new RedisRemarks(session).notDeleted(many.start(options));
+    long left = keys.count(pattern, RedisKeys.OBJECT);
+    if (left > 0) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "left "
+              + Plural.of(left, "Redis object")
+              + " with this prefix; --objects deletes those too");
+    }
     return exitCode;
   }
 

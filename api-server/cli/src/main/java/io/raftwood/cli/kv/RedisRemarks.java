@@ -4,7 +4,6 @@ import com.alibaba.fastjson2.JSONException;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.Plural;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -65,17 +64,6 @@ record RedisRemarks(KvSession session) {
       keys().scan(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT, false, remark);
       return Optional.empty();
     });
-  }
-
-  /** Warns of the objects that a deletion by prefix has left. */
-  void notDeleted(Bytes prefix) {
-    quietly(() -> Optional.of(keys().count(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT)))
-        .filter(count -> count > 0)
-        .ifPresent(count ->
-            session.warn(
-                "raftwood: left "
-                    + Plural.of(count, "Redis object")
-                    + " with this prefix; --objects deletes those too"));
   }
 
   private RedisKeys keys() {

@@ -105,7 +105,8 @@ class DataCommandsTest {
     assertThat(listed.ok()).isEqualTo("c*rt:2\t1\n");
     assertThat(listed.err()).contains("raftwood kv redis keys --prefix");
     CommandsHere.Ending deleted = commands.run("kv del --prefix c*rt: --yes");
-    assertThat(deleted.ok()).isEqualTo("1\n");
+    assertThat(deleted.exitCode()).isEqualTo(1);
+    assertThat(deleted.out()).isEqualTo("1\n");
     assertThat(deleted.err()).contains("left 1 Redis object ");
     assertThat(commands.run("kv del --prefix c*rt: --objects", "no\n").exitCode()).isEqualTo(1);
     assertThat(commands.run("kv del --prefix c*rt: --objects", "yes\n").ok()).isEqualTo("1\n");
