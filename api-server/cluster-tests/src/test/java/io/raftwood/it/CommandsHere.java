@@ -49,7 +49,26 @@ public final class CommandsHere {
 
   /** Runs the command with {@code input} as standard input. */
   public Ending run(String line, String input) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    return run(line, input, new ByteArrayOutputStream());
+  }
+
+  /** Runs the command, and calls {@code meanwhile} when it first prints. */
+  public Ending run(String line, Runnable meanwhile) {
+    return run(
+        line,
+        "",
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void write(byte[] bytes, int from, int length) {
+            if (size() == 0 && length > 0) {
+              meanwhile.run();
+            }
+            super.write(bytes, from, length);
+          }
+        });
+  }
+
+  private Ending run(String line, String input, ByteArrayOutputStream out) {
     StringWriter err = new StringWriter();
     CliContext context =
         new CliContext(

@@ -127,9 +127,12 @@ final class KvRedisCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Prints a string, or the elements of any other type, one on each line.",
-        "Elements are read page by page, so concurrent writes can cause some to be skipped or repeated."
+        "Elements are read 500 at a time."
       },
-      footer = {"", "Exit code 7 if there is no such key."})
+      footer = {
+        "",
+        "Exit codes: 7 if there is no such key, 1 if a list or sorted set changed between pages."
+      })
   int get(
       @Mixin DatabaseOptions options,
       @Parameters(paramLabel = KEY) String key,
@@ -150,6 +153,10 @@ final class KvRedisCommand extends RecordCommands {
     RedisElements elements = new RedisElements(keys, name, type);
     while (left > 0 && elements.hasNext()) {
       left -= print(session, elements.next(), left);
+    }
+    if (elements.mayHaveShifted()
+        && keys.describe(name).filter(now -> now.revision() == found.revision()).isEmpty()) {
+      throw Listing.shifted("key " + Target.quoted(name));
     }
     return ExitCode.OK;
   }

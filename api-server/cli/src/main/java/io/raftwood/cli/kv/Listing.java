@@ -6,8 +6,11 @@ import com.alibaba.fastjson2.JSONException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A paged listing of a sorted set's range. Each page is a request of its own, so it may be served
@@ -25,36 +28,59 @@ record Listing(
   /** The page size with values, which can be large and would delay the first output. */
   static final int VALUE_PAGE_MAX = 100;
 
-  /** Lists at most {@code limit} records of the range, starting at offset {@code first}. */
+  /**
+   * Lists at most {@code limit} records of the range, starting at offset {@code first}. Each later
+   * page begins with the record that was listed last, which proves that the ranks have not shifted.
+   */
   void range(ApiRequest request, long first, long limit) {
-    long offset = first;
-    long left = limit;
+    long taken = 0;
     int pageMax = PAGE_MAX;
-    boolean more = left > 0;
+    ListedRecord last = null;
+    boolean more = limit > 0;
     while (more) {
-      int size = (int) Math.min(left, pageMax);
-      ApiRequest page = request.with("offset", offset).with("size", size);
+      int overlap = last == null ? 0 : 1;
+      int size = (int) Math.min(limit - taken, pageMax - overlap) + overlap;
+      List<ListedRecord> page;
       try {
-        int taken = take(parsed(sender.apply(page), text -> JSON.parseArray(text)));
-        offset += taken;
-        left -= taken;
-        more = taken == size && left > 0;
+        page = page(request.with("offset", first + taken - overlap).with("size", size));
       } catch (CommandFailedException e) {
-        if (!e.token().equals("page-too-large") || size == 1) {
+        if (!e.token().equals("page-too-large") || size <= 2) {
           throw e;
         }
-        pageMax = size / 2;
+        pageMax = Math.max(2, size / 2);
+        continue;
       }
+      if (last != null && !beginsWith(page, last)) {
+        throw shifted(request.target().text());
+      }
+      page.subList(overlap, page.size()).forEach(sink);
+      pageEnd.run();
+      taken += page.size() - overlap;
+      more = page.size() == size && taken < limit;
+      last = more ? page.getLast() : null;
     }
   }
 
-  private int take(JSONArray records) {
-    int count = records == null ? 0 : records.size();
-    for (int at = 0; at < count; at++) {
-      sink.accept(ListedRecord.of(records.getJSONObject(at)));
-    }
-    pageEnd.run();
-    return count;
+  private static boolean beginsWith(List<ListedRecord> page, ListedRecord last) {
+    return !page.isEmpty()
+        && page.getFirst().name().equals(last.name())
+        && page.getFirst().value().equals(last.value());
+  }
+
+  /** The failure of a listing of {@code what} whose pages may not fit together. */
+  static CommandFailedException shifted(String what) {
+    return new CommandFailedException(
+        ExitCode.FAILED,
+        what
+            + " changed while it was read, so elements may be missing or repeated; run the command"
+            + " again, or read fewer with --limit");
+  }
+
+  private List<ListedRecord> page(ApiRequest request) {
+    JSONArray records = parsed(sender.apply(request), text -> JSON.parseArray(text));
+    return IntStream.range(0, records.size())
+        .mapToObj(at -> ListedRecord.of(records.getJSONObject(at)))
+        .toList();
   }
 
   private static <T> T parsed(ApiResponse reply, Function<String, T> parser) {

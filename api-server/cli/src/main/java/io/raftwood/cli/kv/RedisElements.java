@@ -18,6 +18,7 @@ final class RedisElements {
   private final ObjectType type;
   private int count = PAGE;
   private long index;
+  private int pagesByIndex;
   private String cursor = "0";
   private String from = "-";
   private boolean more = true;
@@ -30,6 +31,11 @@ final class RedisElements {
 
   boolean hasNext() {
     return more;
+  }
+
+  /** Whether a write since the first page could have moved elements from one page to another. */
+  boolean mayHaveShifted() {
+    return pagesByIndex > 1;
   }
 
   /** The next rows, perhaps none. */
@@ -89,6 +95,7 @@ final class RedisElements {
 
   private List<List<Cell>> advanced(List<List<Cell>> rows) {
     index += rows.size();
+    pagesByIndex++;
     more = rows.size() == count;
     return rows;
   }

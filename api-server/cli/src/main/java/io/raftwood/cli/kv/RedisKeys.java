@@ -35,12 +35,13 @@ record RedisKeys(Function<ApiRequest, ApiResponse> sender, int database) {
   private static final int DELETED_BYTES = 1 << 20;
 
   /** A key; a scan without details knows only its name. */
-  record Key(Bytes name, String type, long size, OptionalLong ttl) {
+  record Key(Bytes name, String type, long size, long revision, OptionalLong ttl) {
     static Key of(JSONObject json) {
       return new Key(
           Bytes.wrap(Base64.getDecoder().decode(json.getString("key"))),
           json.getString("type"),
           json.getLongValue("size"),
+          json.getLongValue("revision"),
           json.containsKey("ttl") ? OptionalLong.of(json.getLong("ttl")) : OptionalLong.empty());
     }
   }

@@ -147,7 +147,8 @@ final class SortedSetCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Lists members with their scores, lowest first.",
-        "More than 1000 members take several requests; writes between them can shift ranks."
+        "More than 1000 members take several requests. Exit code 1 if a write between them has"
+            + " shifted the ranks."
       },
       footer = {
         "",

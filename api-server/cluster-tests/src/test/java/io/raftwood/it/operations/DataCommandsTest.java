@@ -1,6 +1,7 @@
 package io.raftwood.it.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
@@ -111,6 +112,40 @@ class DataCommandsTest {
     assertThat(commands.run("kv del --prefix c*rt: --objects", "no\n").exitCode()).isEqualTo(1);
     assertThat(commands.run("kv del --prefix c*rt: --objects", "yes\n").ok()).isEqualTo("1\n");
     assertThat(commands.run("kv redis keys --match c?rt:*").ok()).isEqualTo("cart:3\tset\t1\t-\n");
+  }
+
+  @Test
+  void aWriteThatShiftsThePagesEndsAListingWithOne(Cluster cluster) throws Exception {
+    CommandsHere commands = new CommandsHere(cluster);
+    String fill = "EVAL \"for i = 1, 600 do redis.call(%s, i) end return 1\" 1 %s\n";
+    redis(
+        cluster,
+        fill.formatted("'RPUSH', KEYS[1]", "shifted:list")
+            + fill.formatted("'ZADD', KEYS[1], i", "shifted:zset"));
+    String add = "{\"call\":\"zadd\",\"tb\":\"shifted\",\"key\":\"m%1$d\",\"score\":%1$d}\n";
+    commands
+        .run(
+            "kv batch -",
+            IntStream.range(0, 1100).mapToObj(add::formatted).collect(Collectors.joining()))
+        .ok();
+    String range = "kv zset range shifted --score 0:9999";
+    Runnable addLast = () -> commands.run("kv zset add shifted m9999 9999").ok();
+    assertThat(commands.run(range, addLast).ok().lines()).hasSize(1101).doesNotHaveDuplicates();
+    Map<String, Runnable> writes =
+        Map.of(
+            "kv redis get shifted:list",
+            () -> assertDoesNotThrow(() -> redis(cluster, "LPOP shifted:list")),
+            "kv redis get shifted:zset",
+            () -> assertDoesNotThrow(() -> redis(cluster, "ZADD shifted:zset 9999 1")),
+            range,
+            () -> commands.run("kv zset remove shifted m0").ok());
+    writes.forEach((listing, write) -> {
+      CommandsHere.Ending ending = commands.run(listing, write);
+      assertThat(ending.exitCode()).as(listing).isEqualTo(1);
+      assertThat(ending.err()).contains("changed while it was read");
+    });
+    commands.run("kv redis del shifted:list shifted:zset").ok();
+    commands.run("kv zset remove shifted --prefix m --yes").ok();
   }
 
   @Test
