@@ -14,7 +14,7 @@ import java.util.function.Function;
  * The endpoints of individual nodes. The cluster map has only plain HTTP addresses, so a TLS client
  * uses the given endpoint on each node's host, or else the same port there. If the host is
  * ambiguous, the endpoints are asked for their node names. A node on loopback that matches no
- * endpoint is contacted without TLS.
+ * endpoint is contacted without TLS if the endpoints are on loopback too.
  */
 public final class NodeEndpoints {
   /** Generous, since a command's first handshake is slow and this wait happens only once. */
@@ -27,7 +27,8 @@ public final class NodeEndpoints {
    *
    * @param given the endpoints of the command
    * @param addresses {@code host:port} by node name, as the cluster has them
-   * @throws CommandFailedException (usage) when two nodes cannot be told apart
+   * @throws CommandFailedException (usage) when two nodes cannot be told apart, or one cannot be
+   *     reached safely
    */
   public static Map<String, String> of(
       List<String> given, Map<String, String> addresses, Identity identity) {
@@ -49,18 +50,28 @@ public final class NodeEndpoints {
     Map<String, String> known = hostsTell ? Map.of() : identify.apply(encrypted);
     Map<String, String> urls = new LinkedHashMap<>();
     addresses.forEach((name, address) ->
-        urls.put(name, known.getOrDefault(name, guess(address, encrypted, known))));
+        urls.put(
+            name, known.containsKey(name) ? known.get(name) : guess(address, encrypted, known)));
     if (Set.copyOf(urls.values()).size() < urls.size()) {
-      throw CommandFailedException.usage(
-          "--endpoints: several nodes are on one host; name the https:// endpoint of each, or run"
-              + " the command on that host with http://");
+      throw unlisted("several nodes are on one host");
     }
     return urls;
+  }
+
+  private static CommandFailedException unlisted(String why) {
+    return CommandFailedException.usage(
+        "--endpoints: "
+            + why
+            + "; name the https:// endpoint of each, or run the command on that host with http://");
   }
 
   private static String guess(String address, List<String> encrypted, Map<String, String> known) {
     String host = host(address);
     if (Endpoint.isLoopback(host)) {
+      if (!encrypted.stream().map(NodeEndpoints::host).allMatch(Endpoint::isLoopback)) {
+        // Any program of this machine may have that port, and would get the password.
+        throw unlisted("the nodes are on loopback, and no endpoint responded as " + address);
+      }
       return address;
     }
     Endpoint guess =

@@ -21,6 +21,17 @@ class NodeEndpointsTest {
   }
 
   @Test
+  void theLoopbackOfAnotherHostIsNotTakenForThisOne() {
+    List<String> given = List.of("https://db:1");
+    Map<String, String> nodes = Map.of("n1", "127.0.0.1:8082");
+    assertThat(NodeEndpoints.of(given, nodes, asked -> Map.of("n1", "https://db:1")))
+        .isEqualTo(Map.of("n1", "https://db:1"));
+    assertThatExceptionOfType(CommandFailedException.class)
+        .isThrownBy(() -> NodeEndpoints.of(given, nodes, asked -> Map.of()))
+        .withMessageContaining("name the https:// endpoint of each");
+  }
+
+  @Test
   void nodesOnHostsOfTheirOwnNeedNoQuestion() {
     Map<String, String> nodes = Map.of("n1", "a:8082", "n2", "b:8082");
 
