@@ -5,6 +5,7 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
+import io.raftwood.cluster.growth.Survey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.slot.SlotRule;
@@ -30,6 +31,18 @@ public record SlotRules(ClusterAdmin admin) {
    */
   public CompletableFuture<Optional<String>> begin(SlotRule rule, Deadline deadline) {
     return propose(new ShardingCommand.SetRule(rule.in(0), false), deadline);
+  }
+
+  /** Asks for no hash tags, unless requests that were seen need them and that is not forced. */
+  public CompletableFuture<Optional<String>> dropTags(boolean force, Deadline deadline) {
+    if (force || !sharding().rule().hashTags()) {
+      return begin(SlotRule.WHOLE_NAME, deadline);
+    }
+    return admin
+        .growth()
+        .look()
+        .thenApply(Survey::hashTagsObstacle)
+        .thenCompose(unlessRefused(() -> begin(SlotRule.WHOLE_NAME, deadline)));
   }
 
   /**

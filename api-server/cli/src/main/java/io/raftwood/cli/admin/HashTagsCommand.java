@@ -1,17 +1,15 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.client.ApiClient;
 import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.server.response.GuardResponse;
 import io.raftwood.server.response.HashTagsResponse;
 import java.io.PrintWriter;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code raftwood admin hash-tags [on|off]}. */
@@ -43,7 +41,7 @@ final class HashTagsCommand implements Callable<Integer> {
       description = {"Turns hash tags on.", CONDITION},
       footer = {"", RuleClient.EXIT_CODES})
   int on(@Mixin AdminOptions asked) {
-    return turn("on", asked.client(), asked);
+    return turn("on", "", asked);
   }
 
   @Command(
@@ -51,26 +49,15 @@ final class HashTagsCommand implements Callable<Integer> {
       mixinStandardHelpOptions = true,
       description = {"Turns hash tags off.", CONDITION},
       footer = {"", RuleClient.EXIT_CODES})
-  int off(@Mixin AdminOptions asked) {
-    ApiClient calls = asked.client();
-    int exitCode = turn("off", calls, asked);
-    PrintWriter err = spec.commandLine().getErr();
-    guardWarning(calls).ifPresent(warning -> err.println("raftwood: warning: " + warning));
-    err.flush();
-    return exitCode;
+  int off(
+      @Option(names = "--force", description = "Go on although requests that were seen need tags.")
+          boolean force,
+      @Mixin AdminOptions asked) {
+    return turn("off", "?force=" + force, asked);
   }
 
-  private static Optional<String> guardWarning(ApiClient calls) {
-    try {
-      return ResponseBody.read(calls.get(GuardCommand.PATH), GuardResponse.class).hashTagsWarning();
-    } catch (CommandFailedException e) {
-      // The change is made in any case.
-      return Optional.empty();
-    }
-  }
-
-  private int turn(String wanted, ApiClient calls, AdminOptions asked) {
-    String body = new RuleClient(calls, PATH).change(wanted);
+  private int turn(String wanted, String query, AdminOptions asked) {
+    String body = new RuleClient(asked.client(), PATH).change(wanted + query);
     HashTagsResponse status = ResponseBody.read(body, HashTagsResponse.class);
     if (!state(status).equals(wanted)) {
       throw new CommandFailedException(

@@ -169,16 +169,6 @@ class AdminCommandTest {
     assertThat(queries.get(0)).matches("job=[-0-9a-f]+&timeout=70");
   }
 
-  @Test
-  void tagsAreTurnedOffThoughTheGuardCannotBeRead() {
-    respond("/admin/hash-tags/off", "POST", 200, "{}");
-
-    CliRun run = CliRun.of("admin", "hash-tags", "off", "-e", endpoint);
-
-    assertThat(run.exitCode()).isZero();
-    assertThat(run.err()).isEmpty();
-  }
-
   private CliRun check(String body) {
     respond("/admin/check", "POST", 200, body);
     CliRun run = CliRun.of("admin", "check", "-e", endpoint);

@@ -63,16 +63,16 @@ class HashTagsTest {
   @Test
   void theRuleChangesOnlyIfNoNameChangesItsGroup() throws IOException {
     redis.ask("SET", "{zz}1", "v");
-    CliRun refused = run("admin hash-tags off");
+    CliRun refused = run("admin hash-tags off --force");
     assertThat(refused.exitCode()).isEqualTo(5);
     assertThat(refused.err()).contains("hash tags stay on: data-1: the key '{zz}1'");
     assertThat(redis.ask("RENAME", "{zz}1", "zz")).isEqualTo("+OK\r\n");
-    assertThat(run("admin hash-tags off").out()).isEqualTo("hash tags are off\n");
+    assertThat(run("admin hash-tags off --force").out()).isEqualTo("hash tags are off\n");
     assertThat(redis.ask("RENAME", "zz", "{zz}1")).startsWith("-CROSSSLOT");
   }
 
   @Test
-  void turningTagsOffWarnsOfTheRequestsThatNeedThem() throws IOException {
+  void tagsStayOnForTheRequestsThatNeedThemUnlessForced() throws IOException {
     redis.ask("DEL", "{zz}1");
     assertThat(run("admin databases pin 7").exitCode()).isZero();
     guard(" clear");
@@ -82,12 +82,15 @@ class HashTagsTest {
       pinned.ask("SDIFF", "{zz}1", "{zz}2");
     }
     CliRun off = run("admin hash-tags off");
+    String state = run("admin hash-tags").out();
+    CliRun forced = run("admin hash-tags off --force");
     guard(" clear");
     run("admin databases unpin 7");
 
-    assertThat(off.exitCode()).isZero();
-    assertThat(off.out()).isEqualTo("hash tags are off\n");
-    assertThat(off.err()).contains("warning: ", "sinter (1)").doesNotContain("sunion", "sdiff");
+    assertThat(off.exitCode()).isEqualTo(5);
+    assertThat(off.err()).contains("--force", "sinter (1)").doesNotContain("sunion", "sdiff");
+    assertThat(state).isEqualTo("hash tags are on\n");
+    assertThat(forced.out()).isEqualTo("hash tags are off\n");
   }
 
   @Test
@@ -97,7 +100,7 @@ class HashTagsTest {
         CompletableFuture.runAsync(
             () -> {
               for (int i = 0; i < 3; i++) {
-                run("admin hash-tags off");
+                run("admin hash-tags off --force");
                 run("admin hash-tags on");
               }
             },
@@ -196,7 +199,7 @@ class HashTagsTest {
           Cluster.READY_LIMIT,
           () -> redis.ask("CLIENT", "LIST").contains("flags=b"),
           cluster::logs);
-      assertThat(run("admin hash-tags off").exitCode()).isZero();
+      assertThat(run("admin hash-tags off --force").exitCode()).isZero();
       redis.ask("RPUSH", "{zz}1", "job");
       assertThat(worker.reply()).endsWith("job\r\n");
     }

@@ -30,6 +30,9 @@ public record Survey(
     Set<String> placed,
     SplitGuard guard,
     Census census) {
+  private static final String REMEDY =
+      ". Stop sending them and run 'raftwood admin guard clear', or use --force";
+
   /** Without it, the writes between a plan and its first split could block the growth at once. */
   private static final int PLAN_MARGIN_PERCENT = 5;
 
@@ -208,10 +211,15 @@ public record Survey(
         return Optional.of(
             "the change would break requests whose keys could then be in several groups: "
                 + SeenRequest.describe(broken)
-                + ". Stop sending them and run 'raftwood admin guard clear', or use --force");
+                + REMEDY);
       }
     }
     return guard.failure();
+  }
+
+  /** Why hash tags must stay on, unless that is forced. */
+  public Optional<String> hashTagsObstacle() {
+    return hashTagsWarning().map(warning -> warning + REMEDY).or(guard::failure);
   }
 
   /** Names the requests that fail without hash tags, now or after a split. */
