@@ -54,7 +54,7 @@ final class SortedSetCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Sets the score of MEMBER and prints its version.",
-        "Setting the same score again changes neither version nor expiry."
+        "The version stays if neither the score nor the expiry changes."
       },
       footer = {"", "  raftwood kv zset add board bob -5"})
   int add(
@@ -147,7 +147,8 @@ final class SortedSetCommand extends RecordCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Lists members with their scores, lowest first.",
-        "More than 1000 members take several requests; writes between them can shift ranks."
+        "More than 1000 members take several requests. Exit code 1 if a write between them has"
+            + " shifted the ranks."
       },
       footer = {
         "",
