@@ -88,14 +88,29 @@
     - name: Find older ones
       ansible.builtin.find:
         paths: "{{ backup_file | dirname }}"
-        patterns: "{{ raftwood_cluster_name | default('raftwood') }}-*.backup"
+        patterns: "{{ raftwood_cluster_name | default('raftwood') | regex_escape }}-[0-9]{8}T[0-9]{6}Z[.]backup$"
+        use_regex: true
       register: backup_found
 
-    - name: Remove all but the newest
+    - name: Look whose the oldest are
+      ansible.builtin.command:
+        argv: ["{{ raftwood_program }}", backup, inspect, "{{ item }}"]
+      loop: >-
+        {{ (backup_found.files | map(attribute='path') | select('le', [backup_file | dirname, backup_file | basename] | path_join)
+        | sort(reverse=true))[(backup_keep | default(7) | int) :] }}
+      register: backup_oldest
+      changed_when: false
+      failed_when: false
+
+    # The backups of another cluster with this name may be all that is left of it.
+    - name: Remove those of this cluster
       ansible.builtin.file:
-        path: "{{ item }}"
+        path: "{{ item.item }}"
         state: absent
-      loop: "{{ (backup_found.files | map(attribute='path') | sort(reverse=true))[(backup_keep | default(7) | int) :] }}"
+      loop: "{{ backup_oldest.results }}"
+      loop_control:
+        label: "{{ item.item }}"
+      when: item.rc == 0 and (item.stdout | from_json).cluster.id == (backup_inspected.stdout | from_json).cluster.id
 
     - name: Fetch it
       ansible.builtin.fetch:

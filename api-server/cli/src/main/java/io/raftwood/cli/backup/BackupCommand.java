@@ -104,8 +104,8 @@ public final class BackupCommand extends CommandGroup {
       name = "rotate",
       mixinStandardHelpOptions = true,
       description =
-          "Saves and verifies DIR/raftwood-TIME.backup, deletes the oldest such files, runs the"
-              + " upload, and records the time in the cluster.")
+          "Saves and verifies DIR/raftwood-TIME.backup, deletes the oldest such files of the"
+              + " same cluster, runs the upload, and records the time in the cluster.")
   int rotate(
       @Mixin RequestFlags options,
       @Mixin RateOption rate,

@@ -1,5 +1,6 @@
 package io.raftwood.cli.backup;
 
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +30,10 @@ final class BackupRotation {
     return directory.resolve(NAME.format(time));
   }
 
-  /** Returns the exit code of {@code save}. No backup is deleted unless that has succeeded. */
+  /**
+   * Returns the exit code of {@code save}. No backup is deleted unless that has succeeded, and none
+   * of another cluster: it may be all that is left of that one.
+   */
   static int run(Path directory, Instant now, int keep, ToIntFunction<Path> save)
       throws IOException {
     // What a killed run has left may take the space that this one needs.
@@ -42,16 +47,27 @@ final class BackupRotation {
     if (code != ExitCode.OK) {
       return code;
     }
+    Optional<String> cluster = clusterOf(newest);
     int kept = 1;
     for (Path file : newestFirst(directory)) {
       if (file.compareTo(newest) < 0
           && (isPartial(file)
               ? PartialFile.useOf(file) != PartialFile.Use.WRITTEN
-              : ++kept > keep)) {
+              : cluster.isPresent() && clusterOf(file).equals(cluster) && ++kept > keep)) {
         Files.deleteIfExists(file);
       }
     }
     return code;
+  }
+
+  /** The ID of the cluster that {@code file} is a backup of; empty if it does not tell. */
+  static Optional<String> clusterOf(Path file) {
+    try (BackupReader reader = new BackupReader(file)) {
+      return Optional.ofNullable(reader.manifest().json().getJSONObject("cluster"))
+          .map(map -> map.getString("id"));
+    } catch (IOException | CommandFailedException e) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isPartial(Path file) {

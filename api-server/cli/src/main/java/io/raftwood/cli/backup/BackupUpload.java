@@ -22,6 +22,7 @@ record BackupUpload(String command) {
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().remove("RAFTWOOD_PASSWORD");
     builder.environment().put("BACKUP_FILE", file.toAbsolutePath().toString());
+    builder.environment().put("BACKUP_CLUSTER", BackupRotation.clusterOf(file).orElse(""));
     try {
       Process process = builder.start();
       process.getOutputStream().close();

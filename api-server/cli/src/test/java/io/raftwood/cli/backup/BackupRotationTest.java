@@ -110,23 +110,39 @@ class BackupRotationTest {
 
   @Test
   void deletesOnlyItsOwnOldFilesAndOnlyAfterANewBackup(@TempDir Path directory) throws IOException {
-    for (String name :
-        List.of(
-            "monday.backup",
-            "raftwood-20260101T000000Z.backup",
-            "raftwood-20260102T000000Z.backup",
-            "raftwood-20260103T000000Z.backup.partial")) {
-      Files.createFile(directory.resolve(name));
-    }
+    save(directory.resolve("monday.backup"), "own");
+    save(directory.resolve("raftwood-20260101T000000Z.backup"), "own");
+    save(directory.resolve("raftwood-20260102T000000Z.backup"), "own");
+    Files.createFile(directory.resolve("raftwood-20260103T000000Z.backup.partial"));
     assertThat(BackupRotation.run(directory, NOW, 1, file -> 3)).isEqualTo(3);
     assertThat(directory.toFile().list()).hasSize(4);
 
-    Path saved = Files.createFile(directory.resolve("raftwood-20260105T030405Z.backup"));
+    Path saved = save(directory.resolve("raftwood-20260105T030405Z.backup"), "own");
     assertThat(BackupRotation.run(directory, NOW, 2, file -> file.equals(saved) ? 0 : 1)).isZero();
     assertThat(directory.toFile().list())
         .containsExactlyInAnyOrder(
             "monday.backup",
             "raftwood-20260102T000000Z.backup",
             "raftwood-20260105T030405Z.backup");
+  }
+
+  @Test
+  void whatMayBeAnotherClustersNeitherGoesNorCounts(@TempDir Path directory) throws IOException {
+    Path lost = save(BackupRotation.file(directory, NOW.minusSeconds(5)), "lost");
+    Path unreadable = Files.createFile(BackupRotation.file(directory, NOW.minusSeconds(4)));
+    Path oldest = save(BackupRotation.file(directory, NOW.minusSeconds(3)), "own");
+    Path older = save(BackupRotation.file(directory, NOW.minusSeconds(2)), "own");
+    Path other = save(BackupRotation.file(directory, NOW.minusSeconds(1)), "other");
+    Path newest = save(BackupRotation.file(directory, NOW), "own");
+    assertThat(BackupRotation.run(directory, NOW, 2, file -> 0)).isZero();
+    assertThat(List.of(lost, unreadable, older, other, newest)).allMatch(Files::exists);
+    assertThat(oldest).doesNotExist();
+  }
+
+  private static Path save(Path file, String cluster) throws IOException {
+    try (BackupWriter writer = new BackupWriter(file)) {
+      writer.finish(JSONObject.of("cluster", JSONObject.of("id", cluster), "groups", List.of()));
+    }
+    return file;
   }
 }

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -63,6 +64,23 @@ class BucketRecipeIT {
     corrupted = object;
     assertThat(recipe.run("! (" + upload("") + ")")).contains(object + " differs");
     assertThat(objects).doesNotContainKey(NAME + ".sha256");
+  }
+
+  @Test
+  void onlyTheClustersOwnBackupsAreDeleted() throws Exception {
+    List<String> owners = List.of("", "\n# cluster lost", "\n# cluster own", "\n# cluster own");
+    for (int day = 1; day <= owners.size(); day++) {
+      objects.put(ofDay(day), "data");
+      objects.put(ofDay(day) + ".sha256", "sum  name" + owners.get(day - 1) + "\n");
+    }
+    recipe.run(upload("BACKUP_CLUSTER=own"));
+    assertThat(objects.keySet())
+        .filteredOn(name -> !name.endsWith(".sha256"))
+        .containsExactly(ofDay(1), ofDay(2), ofDay(4), NAME);
+  }
+
+  private static String ofDay(int day) {
+    return NAME.replace("05T", "0" + day + "T");
   }
 
   @Test
