@@ -1,5 +1,6 @@
 package io.raftwood.cli;
 
+import io.raftwood.admin.VoterChecks;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CredentialOptions;
 import io.raftwood.cli.client.Encryption;
@@ -18,7 +19,9 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,13 +45,13 @@ import picocli.CommandLine.Spec;
       "  raftwood wipe --config /etc/raftwood/n1.yaml && systemctl start raftwood",
       "  raftwood wipe --config data/n1.yaml --yes    without confirmation",
       "",
-      "Rejected while another node is not ready, because this disk may hold the only copy of"
-          + " what that node lacks. The list of nodes comes from the running cluster. With"
+      "Rejected unless a majority of each group's voters is ready on other nodes."
+          + " The list of nodes comes from the running cluster. With"
           + " authentication, --user must name an admin; otherwise cluster.initial-nodes is used.",
       "",
       "Exit codes: 0 emptied, 1 the node is running, this is not a data directory, or not"
           + " confirmed,",
-      "3 another node is not ready."
+      "3 a group cannot do without this node."
     })
 final class WipeCommand implements Callable<Integer> {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
@@ -82,6 +85,10 @@ final class WipeCommand implements Callable<Integer> {
     }
     if (!yes && !confirmed(config)) {
       throw new CommandFailedException(ExitCode.FAILED, "nothing was deleted");
+    }
+    if (!yes && !force) {
+      // The prompt may have waited for long.
+      requireOthers(config);
     }
     try {
       NodeWipe.run(config);
@@ -119,22 +126,50 @@ final class WipeCommand implements Callable<Integer> {
               + self
               + "' is the only one: all records would be lost; --force wipes it anyway");
     }
+    others.replaceAll((name, http) -> reachable(config, http));
+    List<String> obstacles = obstacles(client, self, others);
+    if (!obstacles.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          String.join("; ", obstacles)
+              + ". This disk may hold the only copy of some records: wait until the others have"
+              + " them, or use --force"
+              + (present.isPresent() ? "" : UNLISTED));
+    }
+  }
+
+  /** Why the cluster cannot do without the disk of {@code self}; none if it can. */
+  private static List<String> obstacles(
+      NodeClient client, String self, Map<String, String> others) {
+    List<String> absent = new ArrayList<>(List.of(self));
+    List<String> obstacles = new ArrayList<>();
+    List<String> ready = new ArrayList<>();
     others.forEach((name, http) -> {
-      String state = state(client, reachable(config, http));
-      if (!state.isEmpty()) {
-        throw new CommandFailedException(
-            ExitCode.UNAVAILABLE,
-            "node '"
-                + name
-                + "' ("
-                + http
-                + ") "
-                + state
-                + ": this disk may hold the only copy of what it lacks; bring it back first,"
-                + " or use --force"
-                + (present.isPresent() ? "" : UNLISTED));
+      Optional<ApiResponse> response = ask(client, http, "");
+      if (response.filter(ApiResponse::ok).isPresent()) {
+        ready.add(http);
+      } else {
+        absent.add(name);
+        obstacles.add(
+            "node '%s' (%s) %s"
+                .formatted(name, http, response.isEmpty() ? "does not respond" : "is not ready"));
       }
     });
+    for (String http : ready) {
+      Optional<ApiResponse> verdict =
+          ask(client, http, "&verbose&without=" + String.join(",", absent));
+      String checks = verdict.map(ApiResponse::text).orElse("");
+      if (verdict.filter(ApiResponse::ok).isEmpty()) {
+        obstacles.add(http + " does not agree");
+        checks.lines().filter(line -> line.startsWith("[-]")).forEach(obstacles::add);
+        return obstacles;
+      }
+      // A node of the release before does not count votes: then all nodes must be ready.
+      if (checks.contains(VoterChecks.WITHOUT)) {
+        return List.of();
+      }
+    }
+    return obstacles;
   }
 
   /** A node's endpoint: its HTTPS port if plain HTTP is restricted to loopback. */
@@ -146,13 +181,12 @@ final class WipeCommand implements Callable<Integer> {
         : http;
   }
 
-  /** Why the node at {@code http} is not ready; empty if it is. */
-  private static String state(NodeClient client, String http) {
+  /** Empty if the node at {@code http} does not respond. */
+  private static Optional<ApiResponse> ask(NodeClient client, String http, String parameters) {
     try {
-      ApiResponse response = client.get(http, "/readyz?voter", ASK_TIMEOUT);
-      return response.status() == 200 ? "" : "is not ready";
+      return Optional.of(client.get(http, "/readyz?voter" + parameters, ASK_TIMEOUT));
     } catch (IOException e) {
-      return "does not respond";
+      return Optional.empty();
     }
   }
 

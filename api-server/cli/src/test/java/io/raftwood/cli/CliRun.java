@@ -6,6 +6,7 @@ import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.cli.node.NodeRunner;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -36,29 +37,33 @@ public record CliRun(int exitCode, String out, String err, String outLatin) {
 
   /** Runs {@code args} in {@code environment}. */
   public static CliRun with(NodeRunner runner, Map<String, String> environment, String... args) {
-    return run(runner, environment, new byte[0], false, args);
+    return run(runner, environment, InputStream.nullInputStream(), false, args);
   }
 
   /** Runs {@code args} with {@code input} as standard input; the output is no terminal. */
   public static CliRun withInput(byte[] input, String... args) {
+    return withInput(new ByteArrayInputStream(input), args);
+  }
+
+  /** The same with input that is made when it is read. */
+  public static CliRun withInput(InputStream input, String... args) {
     return run(config -> 0, Map.of(), input, false, args);
   }
 
   /** Runs {@code args} as on a terminal. */
   public static CliRun onTerminal(String... args) {
-    return run(config -> 0, Map.of(), new byte[0], true, args);
+    return run(config -> 0, Map.of(), InputStream.nullInputStream(), true, args);
   }
 
   private static CliRun run(
       NodeRunner runner,
       Map<String, String> environment,
-      byte[] input,
+      InputStream input,
       boolean terminal,
       String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     StringWriter err = new StringWriter();
-    StandardStreams streams =
-        new StandardStreams(new ByteArrayInputStream(input), out, () -> terminal, () -> terminal);
+    StandardStreams streams = new StandardStreams(input, out, () -> terminal, () -> terminal);
     CliContext context = new CliContext(runner, CliRun::fakeNodes, environment, streams);
     int exitCode =
         new RaftwoodMain(context)

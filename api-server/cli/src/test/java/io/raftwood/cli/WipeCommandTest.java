@@ -3,7 +3,9 @@ package io.raftwood.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.server.http.RunningEndpoint;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +72,39 @@ class WipeCommandTest {
       assertThat(run.out()).contains("Type n1 to delete everything in").contains("is empty");
     }
     assertThat(data).isDirectoryNotContaining(file -> !file.endsWith("node.lock"));
+  }
+
+  @Test
+  void deletesNothingWhileOnlyThisNodeVotes() throws IOException {
+    try (RunningEndpoint other = RunningEndpoint.start()) {
+      other.becomeSecondNode();
+      other.votesAlone("n1");
+      write(other.address());
+      CliRun run = CliRun.of("wipe", "--yes", "--config", config.toString());
+      assertThat(run.exitCode()).isEqualTo(3);
+      assertThat(run.err()).contains("data-0 none of its voters n1 would be left");
+    }
+    assertThat(data.resolve("identity")).exists();
+  }
+
+  @Test
+  void asksAgainAfterThePrompt() throws IOException {
+    try (RunningEndpoint other = RunningEndpoint.start()) {
+      other.becomeSecondNode();
+      write(other.address());
+      InputStream keyboard =
+          new ByteArrayInputStream(bytes("n1\n")) {
+            @Override
+            public synchronized int read(byte[] into, int from, int most) {
+              other.votesAlone("n1");
+              return super.read(into, from, most);
+            }
+          };
+      CliRun run = CliRun.withInput(keyboard, "wipe", "--config", config.toString());
+      assertThat(run.out()).contains("Type n1");
+      assertThat(run.exitCode()).isEqualTo(3);
+    }
+    assertThat(data.resolve("identity")).exists();
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.raftwood.admin;
 
+import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -12,6 +14,9 @@ import java.util.List;
  * majority.
  */
 public final class VoterChecks {
+  /** What the names of the checks of {@link #without} begin with. */
+  public static final String WITHOUT = "without:";
+
   private VoterChecks() {}
 
   /** A check for each running replica of {@code node} that {@code map} wants as a voter. */
@@ -25,6 +30,31 @@ public final class VoterChecks {
       }
     }
     return checks;
+  }
+
+  /**
+   * A check for each group but the cache's that it can do without {@code nodes}: a majority of the
+   * replicas that vote now is elsewhere, runs and keeps up.
+   */
+  public static List<HealthCheck> without(Collection<String> nodes, ClusterHealth health) {
+    return health.groups().stream()
+        .filter(group -> !CacheRoster.names(group.name()))
+        .map(group -> without(nodes, group))
+        .toList();
+  }
+
+  private static HealthCheck without(Collection<String> nodes, GroupHealth group) {
+    List<String> left =
+        group.voters().stream()
+            .filter(voter -> !nodes.contains(voter) && !group.lacking().containsKey(voter))
+            .toList();
+    return new HealthCheck(
+        WITHOUT + group.name(),
+        group.leader().isPresent() && 2 * left.size() > group.voters().size(),
+        "%s of its voters %s would be left"
+            .formatted(
+                left.isEmpty() ? "none" : String.join(", ", left),
+                String.join(", ", group.voters())));
   }
 
   /** An earlier incarnation that is still a voter counts against the majority, too. */

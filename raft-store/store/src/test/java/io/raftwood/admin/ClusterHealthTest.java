@@ -1,6 +1,7 @@
 package io.raftwood.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
@@ -67,6 +68,21 @@ class ClusterHealthTest {
     reports.clear();
     report(wiped, "n2", NOW, COMMIT);
     assertThat(VoterChecks.of("n2", wiped, reports)).hasSize(2).allMatch(HealthCheck::passed);
+  }
+
+  @Test
+  void aGroupDoesWithoutANodeOnlyIfAMajorityOfSoundVotersIsLeft() {
+    ClusterMap map = nodes(3);
+    report(map, "n1", NOW, COMMIT);
+    report(map, "n2", NOW, COMMIT);
+    report(map, "n3", NOW, COMMIT - 1_001);
+    ClusterHealth health = ClusterHealth.of(map, reports);
+    assertThat(VoterChecks.without(List.of("n3", "n9"), health))
+        .hasSize(2)
+        .allMatch(HealthCheck::passed);
+    assertThat(VoterChecks.without(List.of("n2"), health))
+        .extracting(HealthCheck::passed, HealthCheck::detail)
+        .containsOnly(tuple(false, "n1 of its voters n1, n2, n3 would be left"));
   }
 
   @Test

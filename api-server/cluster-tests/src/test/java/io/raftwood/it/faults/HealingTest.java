@@ -9,7 +9,9 @@ import io.raftwood.it.CommandsHere;
 import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlacementAdmin;
 import io.raftwood.it.PlainHttp;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -60,11 +62,17 @@ class HealingTest {
       assertThat(PlacementAdmin.voters(admin.groups().get("data-0")))
           .containsExactly("n4", "n2", "n1");
       assertThat(cluster.logs()).contains("action=heal node=n3 data-0=n4,n2,n1");
+      assertThat(commands.run("admin check").ok()).contains("n4").doesNotContain("n3");
+      assertThat(List.of(readyWithout("n3"), readyWithout("n2,n4"))).containsExactly(200, 503);
       cluster.start(2);
       commands.run("admin check").ok();
       assertThat(new PlainHttp(cluster).ask(2, "GET", "/get?key=k", "", "").text()).isEqualTo("v");
       assertThat(commands.run("admin healing off").ok()).isEqualTo("healing is off\n");
     }
+  }
+
+  private int readyWithout(String nodes) throws IOException {
+    return new PlainHttp(cluster).status(0, "GET", "/readyz?without=" + nodes, "", "");
   }
 
   private void awaitStatus(String pattern) {

@@ -6,9 +6,11 @@ import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.raft.DiskWatch;
+import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import java.util.ArrayList;
@@ -109,6 +111,11 @@ public final class Readiness {
       checks.add(leaderKnown(map.get(), group));
       if (expectedHere(map.get(), group)) {
         checks.add(replicaCurrent(group));
+      } else if (stillVotes(map.get(), group)) {
+        HealthCheck outgoing = replicaCurrent(group);
+        checks.add(
+            new HealthCheck(
+                outgoing.name(), outgoing.passed(), outgoing.detail(), Probe.OWN_REPLICAS));
       }
     }
     map.flatMap(this::cacheMissing)
@@ -152,6 +159,20 @@ public final class Readiness {
     return group.hostedBy(self)
         && map.peerOf(group.name(), self).isPresent()
         && (cache.takesPart() || !CacheRoster.names(group.name()));
+  }
+
+  /** A replica that the map has given to another node votes until that one has caught up. */
+  private boolean stillVotes(ClusterMap map, GroupRecord group) {
+    List<PeerId> voters =
+        board
+            .leader(group.name(), StatusBoard.FRESH)
+            .flatMap(report -> report.replica(group.name()))
+            .or(() -> replicas.status().apply(group.name()))
+            .map(ReplicaStatus::voters)
+            .orElse(List.of());
+    GroupPlacement voting = new GroupPlacement(voters, List.of());
+    return (cache.takesPart() || !CacheRoster.names(group.name()))
+        && map.node(self).filter(node -> voting.on(node.raft())).isPresent();
   }
 
   private HealthCheck leaderKnown(ClusterMap map, GroupRecord group) {

@@ -7,6 +7,7 @@ import io.raftwood.admin.HealthCheck.Probe;
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
@@ -18,6 +19,7 @@ import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,6 +107,30 @@ class ReadinessTest {
     assertThat(failing(false, Probe.OWN_REPLICAS)).doesNotContain("replica:data-0");
     report(Stream.of(followerAt(1001)));
     assertThat(failing(false, Probe.OWN_REPLICAS)).contains("replica:data-0");
+  }
+
+  @Test
+  void aReplicaCountsAsLongAsItVotesWhateverTheMapWants() {
+    GroupRecord healed = new GroupRecord("data-0", 0, 512, List.of("n2", "n3"), List.of());
+    List<GroupRecord> groups = new ArrayList<>(TWO_GROUPS.groups());
+    groups.replaceAll(group -> group.name().equals("data-0") ? healed : group);
+    cluster.offer(TWO_GROUPS.with(TWO_GROUPS.nodes(), groups).next());
+    List<PeerId> all = TWO_GROUPS.nodes().stream().map(NodeRecord::peer).toList();
+    own = Optional.of(followerAt(0));
+
+    report(Stream.of(leaderOf(all)));
+    assertThat(failing(false, Probe.OWN_REPLICAS)).contains("replica:data-0");
+    assertThat(failing(false, Probe.CLIENTS)).doesNotContain("replica:data-0");
+    own = Optional.empty();
+    assertThat(failing(false, Probe.ALL_GROUPS)).contains("replica:data-0");
+    own = Optional.of(followerAt(0));
+    report(Stream.of(leaderOf(all.subList(1, 3))));
+    assertThat(failing(false, Probe.ALL_GROUPS)).doesNotContain("replica:data-0");
+  }
+
+  private static ReplicaStatus leaderOf(List<PeerId> voters) {
+    return new ReplicaStatus(
+        "data-0", Role.LEADER, Optional.of("n2"), 2, 5000, 5000, 5000, 0, 0, voters, List.of());
   }
 
   private static ReplicaStatus followerAt(long index) {

@@ -48,6 +48,7 @@ final class FakeAdmin implements ClusterAdmin {
   private final FakeControls controls = new FakeControls();
   private volatile boolean ready = true;
   private volatile PeerId voter = new PeerId("127.0.0.1", 9081, 0);
+  private volatile String leader = "n1";
   private volatile boolean joined = true;
   private volatile boolean checks = true;
   private volatile CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
@@ -100,9 +101,10 @@ final class FakeAdmin implements ClusterAdmin {
     meta.hosts(port);
   }
 
-  /** From now on its replica votes where the cluster map has this node. */
-  void votes() {
-    voter = meta.map().peerOf("data-0", "n1").orElseThrow();
+  /** From now on {@code node} leads, and is the only voter. */
+  void votesAlone(String node) {
+    leader = node;
+    voter = meta.map().peerOf("data-0", node).orElseThrow();
   }
 
   void alarm(String name, String detail) {
@@ -262,7 +264,7 @@ final class FakeAdmin implements ClusterAdmin {
   @Override
   public List<ReplicaReport> replicas() {
     ReplicaReport former = new ReplicaReport("n2", 25_000, leader("n2", 3));
-    ReplicaReport present = new ReplicaReport("n1", 0, leader("n1", 4));
+    ReplicaReport present = new ReplicaReport(leader, 0, leader(leader, 4));
     return formerLeader ? List.of(present, former) : List.of(present);
   }
 

@@ -68,7 +68,12 @@ public final class RunningEndpoint implements AutoCloseable {
   /** From now on the cluster map says that it is n2. */
   public void becomeSecondNode() {
     server.admin.hosts(server.port() - 2);
-    server.admin.votes();
+    votesAlone("n2");
+  }
+
+  /** From now on {@code node}, n1 or n2, is the only voter, whatever the cluster map wants. */
+  public void votesAlone(String node) {
+    server.admin.votesAlone(node);
   }
 
   /** From now on every request fails with {@code exception}. */

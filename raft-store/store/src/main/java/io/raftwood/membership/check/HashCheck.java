@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  */
 public final class HashCheck {
   private static final String SKIPPED = "retry: the replica went past the barrier by a snapshot";
+  private static final String UNREACHABLE = "unreachable";
   private static final int BARRIERS_MAX = 3;
   private static final int FAILED_POLLS_MAX = 3;
   private static final Duration ASK_AGAIN = Duration.ofMillis(50);
@@ -198,7 +199,18 @@ public final class HashCheck {
       poll.send();
       all = all.thenCombine(poll.done, HashCheck::append);
     }
-    return all.thenApply(replicas -> new GroupCheck(group.name(), request.index(), replicas));
+    return all.thenApply(replicas ->
+        new GroupCheck(
+            group.name(),
+            request.index(),
+            replicas.stream().filter(replica -> !isHealedAway(map, replica)).toList()));
+  }
+
+  /** A healed node stays in the meta group as long as it is a member, but nothing depends on it. */
+  private static boolean isHealedAway(ClusterMap map, ReplicaHash replica) {
+    return replica.detail().equals(UNREACHABLE)
+        && map.healing().lastOf(replica.node()).isPresent()
+        && map.dataGroups().stream().noneMatch(group -> group.hostedBy(replica.node()));
   }
 
   /** Polls one replica for its hash, one request at a time. */
@@ -233,8 +245,7 @@ public final class HashCheck {
       if (failure != null) {
         // A busy node may miss a request, and lost replies must not undo minutes of hashing.
         failures++;
-        retryOr(
-            "unreachable", failures < FAILED_POLLS_MAX || (progress.isOpenEnded() && bytes > 0));
+        retryOr(UNREACHABLE, failures < FAILED_POLLS_MAX || (progress.isOpenEnded() && bytes > 0));
       } else if (reply.state() != StateHashReply.State.PENDING) {
         finish(result(node, reply));
       } else {

@@ -9,6 +9,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.membership.placement.GroupObservation;
 import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.membership.report.StatusBoard;
 import java.util.Comparator;
 import java.util.List;
@@ -46,13 +47,24 @@ final class HealingRules {
         .findFirst();
   }
 
-  /** Whether all data groups are known to do without the node called {@code name}. */
+  /** Whether the heirs of the node called {@code name} have caught up, and vote in its place. */
   boolean isReplaced(String name) {
     return map.node(name).stream()
         .allMatch(node ->
-            map.dataGroups().stream()
-                .map(group -> groups.observe(map, group.name()))
-                .allMatch(seen -> seen.filter(now -> !now.actual().on(node.raft())).isPresent()));
+            map.begunGroups().stream()
+                .filter(group -> !group.voters().contains(name))
+                .allMatch(group -> isReplaced(node, group)));
+  }
+
+  /** The cache may be turned off or lost, and then has nothing to inherit. */
+  private boolean isReplaced(NodeRecord node, GroupRecord group) {
+    return groups
+        .observe(map, group.name())
+        .map(GroupObservation::actual)
+        // The meta group keeps every member as a learner.
+        .map(now -> group.hostedBy(node.name()) ? new GroupPlacement(now.voters(), List.of()) : now)
+        .map(now -> !now.on(node.raft()) && now.voters().size() >= group.voters().size())
+        .orElse(CacheRoster.names(group.name()));
   }
 
   /** The nodes that have to agree that a node is dead. */

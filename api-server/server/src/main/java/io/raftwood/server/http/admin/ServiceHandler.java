@@ -4,6 +4,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.ClusterHealth;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.HealthCheck.Probe;
 import io.raftwood.admin.VoterChecks;
@@ -58,6 +59,7 @@ public final class ServiceHandler {
           .clusterMap()
           .ifPresent(map -> checks.addAll(VoterChecks.of(self, map, admin.replicas())));
     }
+    call.query().first("without").ifPresent(nodes -> checks.addAll(without(nodes)));
     if (admin.cache().isWaived()) {
       checks.removeIf(HealthCheck::isOfCache);
     }
@@ -74,6 +76,14 @@ public final class ServiceHandler {
     }
     text.append(ready ? "ok\n" : "not ready\n");
     call.respond(text(ready ? Outcome.OK : Outcome.NOT_READY, text.toString()));
+  }
+
+  private List<HealthCheck> without(String nodes) {
+    return admin
+        .clusterMap()
+        .map(map -> ClusterHealth.of(map, admin.replicas()))
+        .map(health -> VoterChecks.without(List.of(nodes.split("(?i),|%2C")), health))
+        .orElse(List.of());
   }
 
   private static Probe probe(ApiExchange call) {
