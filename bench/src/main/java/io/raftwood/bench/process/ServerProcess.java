@@ -79,6 +79,11 @@ public final class ServerProcess {
     signal("STOP");
   }
 
+  /** Sends SIGHUP, as a terminal does when it is lost. */
+  public void hangUp() throws IOException {
+    signal("HUP");
+  }
+
   /** Sends SIGCONT. */
   public void resume() throws IOException {
     signal("CONT");

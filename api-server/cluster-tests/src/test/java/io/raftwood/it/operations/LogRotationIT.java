@@ -28,10 +28,10 @@ class LogRotationIT {
       awaitLine(log, "is a member");
       Path rotated = Files.move(log, directory.resolve("log.1"));
       Files.createDirectory(log);
-      hangUp(node);
+      node.hangUp();
       awaitLine(rotated, "cannot reopen");
       Files.delete(log);
-      hangUp(node);
+      node.hangUp();
       awaitLine(log, "reopened");
       assertThat(Files.readString(rotated) + Files.readString(log)).doesNotContain("stopping");
       node.terminate();
@@ -60,11 +60,6 @@ class LogRotationIT {
             "--set=raft.port=" + ports.get(1)));
     return ServerProcess.start(
         command, directory, directory.resolve("out"), Map.of(PackagedProgram.WARM_UP, "0s"));
-  }
-
-  private static void hangUp(ServerProcess node) throws Exception {
-    assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid()).start().waitFor())
-        .isZero();
   }
 
   private static void awaitLine(Path log, String text) {

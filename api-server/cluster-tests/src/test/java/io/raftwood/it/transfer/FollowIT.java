@@ -187,9 +187,7 @@ class FollowIT {
       Await.until(
           "it is in sync", LIMIT, () -> redis.send("INFO replication").contains("link_status:up"));
       // The new master's backlog begins only here.
-      CompletableFuture<String> again =
-          CompletableFuture.supplyAsync(
-              () -> master.importing(1, ALL + " --cross-group-writes"), FollowIT::inThread);
+      CompletableFuture<String> again = master.importingAside(1, ALL + " --cross-group-writes");
       master.send("INCR n", "WAIT 2 0");
       redis.send("REPLICAOF NO ONE", "INCR n");
       master.send("REPLICAOF 127.0.0.1 " + redis.port, "CLIENT KILL TYPE replica");
@@ -231,7 +229,7 @@ class FollowIT {
     assertThat(redis.importing(1, ALL)).contains("belongs to another");
     assertThat(redis.importing(3, part + " --finish")).contains("--finish --force");
     redis.importing(3, part + " --start-over");
-    assertThat(redis.importing(0, part + " --finish --force")).contains("may lack changes");
+    assertThat(redis.importing(1, part + " --finish --force")).contains("may lack changes");
     assertThat(send(raftwood, "KEYS *")).isEqualTo("*1\r\n$4\r\nmine");
     assertThat(send(raftwood, "SELECT 7", "MGET m other x"))
         .isEqualTo("*3\r\n$1\r\n1\r\n$1\r\n1\r\n$-1");
@@ -246,9 +244,7 @@ class FollowIT {
     try (FollowDirectory files = new FollowDirectory(directory.resolve("state.follow"))) {
       assertThat(files.tryLock()).isTrue();
       Files.createFile(files.state());
-      finisher =
-          CompletableFuture.supplyAsync(
-              () -> redis.importing(1, ALL + " --finish"), FollowIT::inThread);
+      finisher = redis.importingAside(1, ALL + " --finish");
       Await.until("it is asked to finish", LIMIT, files::isAskedToFinish);
       files.clear();
     }
@@ -290,12 +286,13 @@ class FollowIT {
     assertThat(List.of(redis.importing(1, ALL + " --finish"), follower.join()))
         .allSatisfy(said ->
             assertThat(said)
-                .contains("has evicted 1 key", "caught up", "finished", "lacks up to 1 key"));
+                .contains("has evicted 1 key", "finished", "lacks up to 1 key")
+                .doesNotContain("can switch"));
     assertThat(send(raftwood, "PEXPIRETIME kept")).isEqualTo(":4000000000000");
   }
 
   @Test
-  void finishingRepeatsTheWarningsOfEarlierRunsAndNoticesAWriter() throws IOException {
+  void finishingRepeatsTheWarningsOfEarlierRunsAndFailsForAGap() throws IOException {
     start(REDIS_7)
         .send(
             "CONFIG SET maxmemory 16mb maxmemory-policy volatile-lru",
@@ -304,23 +301,10 @@ class FollowIT {
     follow(1, "--follow --allow-eviction");
     assertThat(stopBy(ACROSS_GROUPS)).contains("may evict keys", "library l is not imported");
     redis.send("CONFIG SET maxmemory 1", "PING", "CONFIG SET maxmemory 0", "SELECT 3", "SET k v");
-    follower =
-        CompletableFuture.supplyAsync(
-            () -> redis.importing(0, "--follow --finish --cross-group-writes"), FollowIT::inThread);
-    Await.until(
-        "it finishes",
-        LIMIT,
-        () -> {
-          redis.send("INCR orders");
-          return follower.isDone();
-        });
-    assertThat(follower.join())
-        .contains(
-            "may evict keys",
-            "library l is not imported",
-            "has evicted 1 key",
-            "1 key of database 3",
-            "still written to");
+    assertThat(redis.importing(1, "--follow --finish --cross-group-writes"))
+        .contains("may evict keys", "has evicted 1 key", "1 key of database 3")
+        .contains("incomplete:\n  the library l is not imported")
+        .doesNotContain("can switch");
   }
 
   private static String load(String name, int result) {
@@ -406,7 +390,7 @@ class FollowIT {
       Path log = directory.resolve(redis.port + "/log");
       Await.until("it exits", LIMIT, () -> Files.readString(log).contains("ready to exit"));
     }
-    assertThat(redis.importing(0, ALL + " --finish --force")).contains("finished");
+    assertThat(redis.importing(1, ALL + " --finish --force")).contains("finished");
   }
 
   /** As in SENTINEL FAILOVER, the old master learns of the new one only later. */
@@ -442,16 +426,9 @@ class FollowIT {
 
   /** Returns when the snapshot is imported, and a change after it. */
   private void follow(int exitCode, String options) throws IOException {
-    follower =
-        CompletableFuture.supplyAsync(() -> redis.importing(exitCode, options), FollowIT::inThread);
+    follower = redis.importingAside(exitCode, options);
     awaitApplied();
     awaitApplied();
-  }
-
-  private static void inThread(Runnable task) {
-    Thread thread = new Thread(task, "follower");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   private void awaitApplied() throws IOException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,6 +52,8 @@ final class FollowedRedis implements AutoCloseable {
             "" + port,
             "--repl-diskless-sync-delay",
             "0",
+            "--enable-module-command",
+            "local",
             "--databases",
             "17",
             "--repl-backlog-size",
@@ -107,6 +110,12 @@ final class FollowedRedis implements AutoCloseable {
     CliRun run = CliRun.of(arguments(options));
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
     return run.out() + run.err();
+  }
+
+  /** The same on a thread of its own. */
+  CompletableFuture<String> importingAside(int exitCode, String options) {
+    return CompletableFuture.supplyAsync(
+        () -> importing(exitCode, options), Thread.ofPlatform().daemon().name("follower")::start);
   }
 
   @Override

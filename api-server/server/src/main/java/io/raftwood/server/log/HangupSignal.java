@@ -6,11 +6,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /** SIGHUP. By reflection, since javac's warning about {@code sun.misc} cannot be suppressed. */
-final class HangupSignal {
+public final class HangupSignal {
   private HangupSignal() {}
 
   /** Runs {@code action} in place of a shutdown. Returns false if the JVM does not allow that. */
-  static boolean handle(Runnable action) {
+  public static boolean handle(Runnable action) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");

@@ -4,7 +4,6 @@ import io.raftwood.bytes.IoErrors;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.follow.changes.ChangeLog;
-import io.raftwood.cli.transfer.redis.RedisInfo;
 import io.raftwood.cli.transfer.redis.RedisSource;
 import java.io.IOException;
 import java.util.Optional;
@@ -29,7 +28,6 @@ final class ChangeReceiver implements AutoCloseable {
   private volatile String history;
   private volatile String outage = "";
   private volatile boolean closed;
-  private String writes = "";
 
   /**
    * {@code newHistory} gets the ID after a failover, before any change of the new master is logged.
@@ -82,6 +80,8 @@ final class ChangeReceiver implements AutoCloseable {
 
   private ReplicaLink connect() throws IOException {
     try {
+      // Another server may give its changes another meaning, which must be known before them.
+      monitor.ask();
       link = Optional.of(new ReplicaLink(source.get()));
       return link.orElseThrow();
     } catch (CommandFailedException e) {
@@ -101,18 +101,7 @@ final class ChangeReceiver implements AutoCloseable {
    * The source's offset at this moment; empty while its history is not the one that is received.
    */
   OptionalLong sourceOffset() {
-    RedisInfo info = monitor.ask();
-    writes = info.writes();
-    return info.offsetIn(history);
-  }
-
-  /** Whether the source is known to have counted a write since {@link #sourceOffset}. */
-  boolean sourceHasNewWrites() {
-    try {
-      return monitor.ask().hasWritesSince(writes);
-    } catch (CommandFailedException gone) {
-      return false;
-    }
+    return monitor.ask().offsetIn(history);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer.follow;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.transfer.cluster.RecordPages;
 import io.raftwood.cli.transfer.follow.changes.ClusterCalls;
 import io.raftwood.cli.transfer.follow.changes.FollowScope;
@@ -16,9 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Gives keys and fields their real expiries back. Clients may use them meanwhile. Not thread-safe.
- */
+/** Gives keys and fields their real expiries back. Not thread-safe. */
 final class ExpiryRelease {
   private static final int CALL_COMMANDS = 1000;
   private static final int CALL_BYTES = 256 << 10;
@@ -29,15 +28,17 @@ final class ExpiryRelease {
   private DatabaseKey current = new DatabaseKey(0, Bytes.EMPTY);
   private long bytes;
   private boolean found;
+  private boolean lost;
 
   private ExpiryRelease(ClusterCalls cluster, FollowScope scope) {
     this.cluster = cluster;
     this.scope = scope;
   }
 
-  /** Reads the cluster until it has no held expiry: a client may rename a key during a pass. */
-  static void run(ClusterCalls cluster, FollowScope scope, TransferProgress pace)
+  /** Reads the cluster once, and again if a call has failed. Returns whether it found any. */
+  static boolean run(ClusterCalls cluster, FollowScope scope, TransferProgress pace)
       throws IOException {
+    boolean any = false;
     for (boolean again = true; again; ) {
       ExpiryRelease pass = new ExpiryRelease(cluster, scope);
       ClusterReader.run(
@@ -48,8 +49,10 @@ final class ExpiryRelease {
                   pace,
                   (item, clockMillis) -> pass.take(DatabaseItem.decode(item), clockMillis)));
       pass.send();
-      again = pass.found;
+      again = pass.lost;
+      any |= pass.found;
     }
+    return any;
   }
 
   private void take(DatabaseItem item, long clockMillis) {
@@ -99,7 +102,12 @@ final class ExpiryRelease {
     commands.clear();
     bytes = 0;
     if (!batch.isEmpty()) {
-      cluster.run(current.database(), batch);
+      try {
+        cluster.run(current.database(), batch);
+      } catch (CommandFailedException e) {
+        lost = true;
+        throw e;
+      }
     }
   }
 }

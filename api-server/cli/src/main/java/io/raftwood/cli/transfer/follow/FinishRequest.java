@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /** {@code --finish}: asks the running follower to finish, and relays what that reports. */
-record FinishRequest(FollowDirectory directory, FollowWarnings warnings, Runnable announceSwitch) {
+record FinishRequest(FollowDirectory directory, FollowWarnings warnings) {
+  static final String WRITTEN_TO = "Redis is still written to: stop its writers, and finish again";
+
   private static final long POLL_NANOS = 20_000_000;
 
   /** Takes the lock. Returns false if its holder has finished, so that nothing is left to do. */
@@ -26,26 +28,22 @@ record FinishRequest(FollowDirectory directory, FollowWarnings warnings, Runnabl
       return true;
     }
     directory.askToFinish();
-    boolean announced = false;
     while (!directory.tryLock()) {
-      if (!announced && directory.isCaughtUp()) {
-        directory.report().ifPresent(warnings::adopt);
-        announceSwitch.run();
-        announced = true;
+      // A follower that ends also removes the request, but only after its state.
+      if (!directory.isAskedToFinish() && Files.exists(directory.state())) {
+        throw new CommandFailedException(ExitCode.FAILED, WRITTEN_TO + ". The import goes on");
       }
       TransferProgress.pause(POLL_NANOS);
     }
     if (Files.exists(directory.state())) {
       return true;
     }
-    if (!directory.isCaughtUp()) {
-      throw new CommandFailedException(
-          ExitCode.FAILED, "the import has ended without catching up: see its output");
-    }
-    directory.report().ifPresent(warnings::adopt);
-    if (!announced) {
-      announceSwitch.run();
-    }
+    warnings.adopt(
+        directory
+            .report()
+            .orElseThrow(() ->
+                new CommandFailedException(
+                    ExitCode.FAILED, "the import has ended without catching up: see its output")));
     return false;
   }
 }

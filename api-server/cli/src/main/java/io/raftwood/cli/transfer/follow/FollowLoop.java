@@ -56,6 +56,8 @@ final class FollowLoop {
   }
 
   void run(BooleanSupplier askedToFinish) throws IOException {
+    finishing = false;
+    goal = OptionalLong.empty();
     while (applier.isEmpty() || state.position().offset() < goal.orElse(Long.MAX_VALUE)) {
       OptionalLong divergence = receiver.check();
       if (!finishing && askedToFinish.getAsBoolean()) {
@@ -73,6 +75,25 @@ final class FollowLoop {
     }
   }
 
+  /** Waits until the log has all that the source has now, and returns that offset. */
+  long awaitSource() {
+    progressNanos = System.nanoTime();
+    OptionalLong end = receiver.sourceOffset();
+    while (log.end() < end.orElse(Long.MAX_VALUE)) {
+      if (receiver.check().isPresent() || isOverdue()) {
+        throw lastChangesMissing();
+      }
+      TransferProgress.pause(IDLE_NANOS);
+      end = end.isPresent() ? end : receiver.sourceOffset();
+    }
+    return end.orElseThrow();
+  }
+
+  private CommandFailedException lastChangesMissing() {
+    return new CommandFailedException(
+        ExitCode.UNAVAILABLE, "the last changes do not arrive. " + receiver.outage());
+  }
+
   private void step(OptionalLong divergence) throws IOException {
     boolean advanced = round();
     if (!advanced && divergence.isPresent()) {
@@ -81,8 +102,7 @@ final class FollowLoop {
     if (advanced || !finishing) {
       progressNanos = System.nanoTime();
     } else if (isOverdue()) {
-      throw new CommandFailedException(
-          ExitCode.UNAVAILABLE, "the last changes do not arrive. " + receiver.outage());
+      throw lastChangesMissing();
     }
     String outage = receiver.outage();
     show(outage.isEmpty() ? "" : "; waiting for the source: " + outage);

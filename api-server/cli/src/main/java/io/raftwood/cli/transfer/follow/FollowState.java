@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What {@code import --follow} keeps between its runs. Only {@link #saveHistory} is for another
- * thread.
+ * What {@code import --follow} keeps between its runs. Only the history and the module are for
+ * other threads.
  */
 final class FollowState {
   private static final String ID = "id";
@@ -42,12 +42,14 @@ final class FollowState {
 
   private final TransferState file;
   private final TransferState history;
+  private final JsonModule module;
   private final JSONObject json;
 
   /** Loads the state, which must be of the cluster and keys that {@code what} names. */
   FollowState(FollowDirectory directory, String what) {
     file = new TransferState(directory.state());
     history = new TransferState(directory.path().resolve("history"));
+    module = new JsonModule(new TransferState(directory.path().resolve("module")));
     json = file.load();
     json.putIfAbsent(ID, Long.toHexString(new SecureRandom().nextLong()));
     json.putIfAbsent(PHASE, Phase.NEW.name());
@@ -91,6 +93,10 @@ final class FollowState {
 
   void advanceTo(StreamPosition position) {
     json.putAll(Map.of(OFFSET, position.offset(), DATABASE, position.database()));
+  }
+
+  JsonModule module() {
+    return module;
   }
 
   /** Whether following was ended by force. */

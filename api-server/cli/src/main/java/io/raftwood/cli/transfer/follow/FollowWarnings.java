@@ -3,7 +3,7 @@ package io.raftwood.cli.transfer.follow;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.transfer.redis.RedisHeadroom;
 import io.raftwood.cli.transfer.redis.RedisInfo;
 import io.raftwood.cli.transfer.source.DatabaseChoice;
@@ -16,11 +16,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The warnings of {@code import --follow}. Each kind is printed when it arises, and its latest text
- * is kept for the run that finishes. Thread-safe.
+ * The warnings and gaps of {@code import --follow}. Each kind is printed when it arises, and its
+ * latest text is kept for the run that finishes. Thread-safe.
  */
 final class FollowWarnings {
   private static final String TEXTS = "texts";
+  private static final String GAP = "gap: ";
   private static final String RUN = "run";
   private static final String COUNTER = "counter";
   private static final String EVICTED = "evicted";
@@ -33,6 +34,7 @@ final class FollowWarnings {
   private Optional<TransferState> file = Optional.empty();
   private JSONObject json = JSONObject.of(TEXTS, new JSONObject());
   private String saved = "";
+  private boolean otherTime;
 
   FollowWarnings(DatabaseChoice choice, boolean evictionAllowed, Consumer<String> err) {
     this.choice = choice;
@@ -66,7 +68,8 @@ final class FollowWarnings {
   synchronized void observe(RedisInfo info) {
     countEvictions(info);
     RedisHeadroom.shortageForBacklog(info).ifPresent(why -> put("headroom", "Redis " + why));
-    if (info.hasOtherTime()) {
+    otherTime = info.hasOtherTime();
+    if (otherTime) {
       put("clock", RedisInfo.OTHER_TIME);
     }
     info.databases()
@@ -97,6 +100,19 @@ final class FollowWarnings {
   synchronized void add(String text) {
     put(text, text);
     save();
+  }
+
+  /** Adds a warning of something that the cluster lacks. */
+  synchronized void addGap(String text) {
+    put(GAP + text, text);
+    save();
+  }
+
+  /** The clocks matter only now: while expiries were held, the source's alone has decided. */
+  synchronized void expiriesAreRestored() {
+    if (otherTime) {
+      addGap(RedisInfo.OTHER_TIME);
+    }
   }
 
   private void put(String kind, String text) {
@@ -130,14 +146,16 @@ final class FollowWarnings {
     }
   }
 
-  /** Fails if keys were evicted, unless a run has allowed that. */
-  synchronized void requireNoLoss() {
+  /** Those of all runs. Evicted keys are one, unless a run has allowed that. */
+  synchronized Gaps gaps() {
+    Gaps gaps = new Gaps();
+    texts().keySet().stream()
+        .filter(kind -> kind.startsWith(GAP))
+        .map(texts()::getString)
+        .forEach(gaps::add);
     if (json.containsKey(EVICTED) && !json.getBooleanValue(ALLOWED)) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "following has finished, but the cluster lacks up to "
-              + evicted()
-              + " that Redis evicted");
+      gaps.add("the cluster lacks up to " + evicted() + " that Redis evicted");
     }
+    return gaps;
   }
 }

@@ -12,7 +12,6 @@ import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.RespCodec;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -23,7 +22,7 @@ import java.util.function.Predicate;
  * @param wanted false if the import selects keys
  */
 record FollowedLibraries(
-    ClusterCalls cluster, FollowState state, boolean wanted, Consumer<String> warn) {
+    ClusterCalls cluster, FollowState state, boolean wanted, FollowWarnings warnings) {
   private static final int NAME_AT = 1;
   private static final int TEXT_AT = 7;
 
@@ -44,7 +43,7 @@ record FollowedLibraries(
 
   private boolean isFollowed() {
     if (!wanted) {
-      warn.accept(LibraryImport.SELECTED);
+      warnings.add(LibraryImport.SELECTED);
     }
     return wanted;
   }
@@ -56,7 +55,8 @@ record FollowedLibraries(
       case "delete" -> remove(name -> name.equals(last.toUtf8()));
       case "flush" -> removeAll();
       case "restore" -> restore(command.get(2), Arguments.lower(last).equals("flush"));
-      default -> warn.accept("FUNCTION " + Arguments.shown(command.get(1)) + " is not followed");
+      default ->
+          warnings.addGap("FUNCTION " + Arguments.shown(command.get(1)) + " is not followed");
     }
   }
 
@@ -67,25 +67,29 @@ record FollowedLibraries(
       remove(name -> flushes && !names.contains(name));
       bring(texts);
     } catch (RedisSyntaxException e) {
-      warn.accept("FUNCTION RESTORE is not followed: " + e.reply().message());
+      warnings.addGap("FUNCTION RESTORE is not followed: " + e.reply().message());
     }
   }
 
   /** Tries twice: a function may have moved from a library that comes later. */
   private void bring(List<Bytes> texts) {
     for (Bytes text : texts.stream().filter(one -> load(one).isPresent()).toList()) {
-      load(text).ifPresent(why -> warn.accept(LibraryImport.leftOut(text, why)));
+      load(text).ifPresent(why -> warnings.addGap(LibraryImport.leftOut(text, why)));
     }
   }
 
-  /** Returns why the cluster lacks the library afterwards. */
+  /** Returns why the cluster has no library of that name afterwards. */
   private Optional<String> load(Bytes text) {
     String name = LibraryImport.name(text);
     boolean brought = state.libraries().contains(name);
     try {
       Optional<Bytes> foreign = brought ? Optional.empty() : find(name);
       if (foreign.isPresent()) {
-        return foreign.filter(other -> !other.equals(text)).map(other -> "the cluster has its own");
+        foreign
+            .filter(other -> !other.equals(text))
+            .ifPresent(
+                other -> warnings.add(LibraryImport.leftOut(text, "the cluster has its own")));
+        return Optional.empty();
       }
       // Noted first, so that no interruption makes it look like the cluster's own.
       state.noteLibrary(name, true);

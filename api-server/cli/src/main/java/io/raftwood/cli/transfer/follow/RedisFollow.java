@@ -44,7 +44,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -53,12 +52,15 @@ import java.util.function.UnaryOperator;
  * CommandFailedException}.
  */
 public final class RedisFollow {
-  /** How long it watches for a writer before it lets clients switch. */
+  /** How long it watches for a writer before it gives up following. */
   private static final long WATCH_NANOS = 1_000_000_000;
 
   private static final String WAYS_ON =
       "Following has not finished, and no copied key expires. Run the command again: unchanged to resume, with"
           + " --start-over to copy anew, or with --finish --force to keep what has arrived.";
+
+  private static final String RELEASE_ON =
+      "Clients cannot switch yet. Run the command again, with --finish --force if Redis is gone.";
 
   /**
    * Where it reports: results go to {@code out}, the copy to {@code pace}, and the lag to {@code
@@ -98,7 +100,8 @@ public final class RedisFollow {
         new FollowScope(
             from.databases(address).mapping(),
             new GlobPattern(Bytes.utf8(from.pattern())),
-            options.crossGroupWrites);
+            options.crossGroupWrites,
+            () -> state.module().dialect());
     this.warnings = new FollowWarnings(from.databases(address), from.allowsEviction(), this::warn);
   }
 
@@ -111,6 +114,9 @@ public final class RedisFollow {
             if (takeOver()) {
               runPhases();
             }
+            if (warnings.gaps().list().isEmpty()) {
+              say("caught up: clients can switch to the cluster");
+            }
             say("finished");
           } catch (IOException e) {
             throw advised(new CommandFailedException(ExitCode.FAILED, IoErrors.describe(path, e)));
@@ -119,7 +125,7 @@ public final class RedisFollow {
           } finally {
             display.lag().end();
           }
-          warnings.requireNoLoss();
+          warnings.gaps().requireNone("following has ended, but is incomplete");
         },
         session::warn);
   }
@@ -129,17 +135,13 @@ public final class RedisFollow {
       return e;
     }
     return CommandFailedException.advised(
-        e.exitCode(),
-        e.reason(),
-        state.phase() == Phase.RELEASING
-            ? "Some keys do not expire yet. Run the command again."
-            : WAYS_ON);
+        e.exitCode(), e.reason(), state.phase() == Phase.RELEASING ? RELEASE_ON : WAYS_ON);
   }
 
   /** Takes the lock. Returns false if its holder has finished on request. */
   private boolean takeOver() throws IOException {
     if (options.finish) {
-      return new FinishRequest(directory, warnings, this::announceSwitch).takeOver();
+      return new FinishRequest(directory, warnings).takeOver();
     }
     if (!directory.tryLock()) {
       throw new CommandFailedException(
@@ -149,7 +151,7 @@ public final class RedisFollow {
   }
 
   private void runPhases() throws IOException {
-    directory.clearCaughtUp();
+    directory.clearReport();
     String what = ClusterSummary.ask(session).id() + " " + scope.databases() + " " + from.pattern();
     state = new FollowState(directory, what);
     // From the release on, the keys may be in use.
@@ -163,49 +165,32 @@ public final class RedisFollow {
     }
     warnings.keepIn(new TransferState(directory.path().resolve("warnings")));
     try (SourceMonitor monitor = new SourceMonitor(this::connect, this::observe)) {
-      switch (state.phase()) {
-        case NEW -> begin(monitor);
-        case RELEASING -> release(() -> false);
-        default -> resume(monitor);
+      if (state.phase() == Phase.NEW) {
+        begin(monitor);
+      } else {
+        resume(monitor);
       }
     }
-    if (!state.isIncomplete()) {
-      directory.setCaughtUp(warnings.report());
-    }
+    warnings.repeat();
+    directory.setReport(warnings.report());
     directory.clear();
   }
 
   private void observe(RedisInfo info) {
     info.offsetIn(state.history()).ifPresent(offset -> lag.sourceAt(offset, System.nanoTime()));
+    state.module().observe(info);
     warnings.observe(info);
   }
 
-  private void release(BooleanSupplier writtenTo) throws IOException {
+  /** An overdue key goes with all that it holds, so no client may have written to it yet. */
+  private void release() throws IOException {
     state.enter(Phase.RELEASING);
     // Without its checkpoint, a late request does nothing.
     remove(0, GroupCheckpoints.pattern(state.id()), UnaryOperator.identity());
-    warnings.repeat();
-    warnIf(writtenTo);
-    if (state.isIncomplete()) {
-      say("ended by force: the cluster may lack changes of the source. Restoring expiries");
-    } else {
-      directory.setCaughtUp(warnings.report());
-      announceSwitch();
+    warn("restoring expiries");
+    if (ExpiryRelease.run(cluster, scope, display.pace())) {
+      warnings.expiriesAreRestored();
     }
-    ExpiryRelease.run(cluster, scope, display.pace());
-    warnIf(writtenTo);
-  }
-
-  private void warnIf(BooleanSupplier writtenTo) {
-    if (writtenTo.getAsBoolean()) {
-      warnings.add(
-          "Redis is still written to: the cluster lacks the changes after offset "
-              + state.position().offset());
-    }
-  }
-
-  private void announceSwitch() {
-    say("caught up: clients can switch to the cluster. Restoring expiries");
   }
 
   private void discard() throws IOException {
@@ -222,8 +207,7 @@ public final class RedisFollow {
   }
 
   private FollowedLibraries libraries() {
-    return new FollowedLibraries(
-        cluster, state, !from.selects(from.databases(address)), warnings::add);
+    return new FollowedLibraries(cluster, state, !from.selects(from.databases(address)), warnings);
   }
 
   private void remove(int database, GlobPattern pattern, UnaryOperator<List<Bytes>> filter) {
@@ -258,10 +242,14 @@ public final class RedisFollow {
 
   private void resume(SourceMonitor monitor) throws IOException {
     session.warn("raftwood: resuming according to " + directory.path());
-    if (!options.force) {
+    if (!isForced()) {
       monitor.start();
     }
     follow(monitor, Optional.empty());
+  }
+
+  private boolean isForced() {
+    return options.force || state.isIncomplete();
   }
 
   /** A change has the same effect as in the source only if it meets the same data. */
@@ -307,19 +295,48 @@ public final class RedisFollow {
               lag,
               display.lag(),
               Duration.ofSeconds(timeoutSeconds));
-      if (options.force) {
-        salvage(loop);
-        release(() -> false);
-      } else {
-        receiver.start(link);
+      if (isForced()) {
+        if (state.phase() != Phase.RELEASING) {
+          salvage(loop);
+        }
+        state.markIncomplete();
+        release();
+        warnings.addGap("it was ended by force: the cluster may lack changes of the source");
+        return;
+      }
+      receiver.start(link);
+      if (state.phase() != Phase.RELEASING) {
         copy();
-        signal.listen();
-        loop.run(() -> options.finish || signal.isReceived() || directory.isAskedToFinish());
-        TransferProgress.pause(WATCH_NANOS);
-        LateWrites late = new LateWrites(log, state.position(), scope);
-        release(() -> late.exist(receiver::sourceHasNewWrites));
+        catchUp(loop, log);
+      }
+      release();
+      if (isWrittenTo(loop, log)) {
+        warnings.addGap(
+            "Redis was written to: the cluster lacks its changes after offset "
+                + state.position().offset());
       }
     }
+  }
+
+  /** Follows until it is asked to finish, and the source has no writer. */
+  private void catchUp(FollowLoop loop, ChangeLog log) throws IOException {
+    signal.listen();
+    while (true) {
+      loop.run(() -> options.finish || signal.isReceived() || directory.isAskedToFinish());
+      TransferProgress.pause(WATCH_NANOS);
+      if (!isWrittenTo(loop, log)) {
+        return;
+      }
+      if (options.finish || signal.isReceived()) {
+        throw new CommandFailedException(ExitCode.FAILED, FinishRequest.WRITTEN_TO);
+      }
+      warn("raftwood: warning: " + FinishRequest.WRITTEN_TO);
+      directory.declineToFinish();
+    }
+  }
+
+  private boolean isWrittenTo(FollowLoop loop, ChangeLog log) throws IOException {
+    return new LateWrites(cluster::run).exist(log, state.position(), loop.awaitSource(), scope);
   }
 
   private void salvage(FollowLoop loop) throws IOException {
@@ -334,7 +351,6 @@ public final class RedisFollow {
       }
       session.warn("raftwood: warning: " + e.reason());
     }
-    state.markIncomplete();
   }
 
   private void copy() throws IOException {
@@ -348,7 +364,7 @@ public final class RedisFollow {
         RdbFile rdb = new RdbFile(input, directory.path());
         LeftOutKeys leftOut = new LeftOutKeys(checkpoint)) {
       rdb.check(display.pace());
-      libraries().copy(rdb.libraries(warnings::add));
+      libraries().copy(rdb.libraries(warnings::addGap));
       RedisPosition position =
           new RedisPosition(session, new TransferState(checkpoint), leftOut, choice);
       new RdbImport(

@@ -52,6 +52,8 @@ public final class RedisInfo {
   private void take(String lines) {
     lines
         .lines()
+        // Each module has a line with the same name.
+        .map(line -> line.replaceFirst("^module:name=([^,]*),ver=(\\d+).*", "module $1:$2"))
         .map(line -> line.split(":", 2))
         .filter(pair -> pair.length == 2)
         .forEach(pair -> fields.put(pair[0], pair[1]));
@@ -112,6 +114,11 @@ public final class RedisInfo {
   /** A numeric field; 0 if it is missing. */
   private long number(String name) {
     return field(name).matches("\\d{1,18}") ? Long.parseLong(field(name)) : 0;
+  }
+
+  /** The version of the module called {@code name}, such as 20809; 0 if it is not loaded. */
+  public long moduleVersion(String name) {
+    return number("module " + name);
   }
 
   boolean hasLibraries() {

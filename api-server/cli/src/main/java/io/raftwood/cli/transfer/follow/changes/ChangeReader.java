@@ -82,9 +82,11 @@ final class ChangeReader {
       if (IGNORED.contains(verb) || !isFollowed(verb, command)) {
         return List.of();
       }
-      return CommandRewriter.rewrite(verb, command).stream()
-          .flatMap(one -> writeOf(one).stream())
-          .toList();
+      List<List<Bytes>> rewritten =
+          verb.startsWith("json.")
+              ? new JsonRewriter(scope.json().get()).rewrite(verb, command)
+              : CommandRewriter.rewrite(verb, command);
+      return rewritten.stream().flatMap(one -> writeOf(one).stream()).toList();
     } catch (RedisSyntaxException e) {
       throw SourceChange.refusal(SourceChange.nameOf(command), "", e.reply().message());
     }
@@ -94,7 +96,8 @@ final class ChangeReader {
     if (verb.equals("swapdb")) {
       return follows(command.get(1)) || follows(command.get(2));
     }
-    if (verb.contains(".") && command.size() > 1 && !scope.pattern().matches(command.get(1))) {
+    boolean ofOneKey = verb.contains(".") && !verb.equals("json.mset") && command.size() > 1;
+    if (ofOneKey && !scope.pattern().matches(command.get(1))) {
       // A module's command, on a key that was excluded.
       return false;
     }

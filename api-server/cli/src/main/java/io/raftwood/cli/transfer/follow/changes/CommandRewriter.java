@@ -72,7 +72,8 @@ final class CommandRewriter {
 
   /** A command that the cluster knows, with the keys of the {@code rewritten} one. */
   static List<Bytes> withSameKeys(List<Bytes> rewritten) {
-    return EMULATED.contains(rewritten.get(0).toUtf8())
+    String verb = rewritten.get(0).toUtf8();
+    return EMULATED.contains(verb) || verb.startsWith("json.") && verb.contains(":")
         ? RespCodec.command("del", rewritten.get(1))
         : rewritten;
   }

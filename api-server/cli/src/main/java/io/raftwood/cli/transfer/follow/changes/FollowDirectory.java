@@ -70,16 +70,19 @@ public final class FollowDirectory implements AutoCloseable {
     return Files.exists(path.resolve(FINISH));
   }
 
+  public void declineToFinish() throws IOException {
+    Files.deleteIfExists(path.resolve(FINISH));
+  }
+
   /**
-   * Tells the process that has asked to finish that all changes are applied, with a line of {@code
-   * report}. That process has the lock file open, and so can read it even after the directory is
-   * gone.
+   * Tells the process that has asked to finish how following has ended, in one line. That process
+   * has the lock file open, and so can read it even after the directory is gone.
    */
-  public void setCaughtUp(String report) throws IOException {
+  public void setReport(String report) throws IOException {
     lock.write(StandardCharsets.UTF_8.encode(report + "\n"), lock.size());
   }
 
-  public void clearCaughtUp() throws IOException {
+  public void clearReport() throws IOException {
     lock.truncate(0);
   }
 
@@ -88,10 +91,6 @@ public final class FollowDirectory implements AutoCloseable {
     byte[] all = Channels.newInputStream(lock.position(0)).readAllBytes();
     String text = new String(all, StandardCharsets.UTF_8);
     return text.substring(0, text.lastIndexOf('\n') + 1).lines().reduce((earlier, later) -> later);
-  }
-
-  public boolean isCaughtUp() throws IOException {
-    return lock.size() > 0;
   }
 
   /** Deletes all but the lock and a request to finish; the state goes last. */

@@ -30,6 +30,10 @@ public final class HeldExpiry {
     return millis >= SHIFT && millis < 2 * SHIFT;
   }
 
+  static long real(long millis) {
+    return isHeld(millis) ? millis - SHIFT : millis;
+  }
+
   /** The command that restores a key's expiry, unless a client has changed that meanwhile. */
   public static List<Bytes> release(Bytes key, long held) {
     return RespCodec.command("eval", OF_KEY, 1, key, held, held - SHIFT);

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ChangeLogTest {
-  private static final FollowScope SCOPE = new FollowScope(Map.of(3, 5), GlobPattern.ALL, false);
+  private static final FollowScope SCOPE =
+      new FollowScope(Map.of(3, 5), GlobPattern.ALL, false, () -> JsonDialect.UNKNOWN);
   private static final StreamPosition START = new StreamPosition(100, 0);
 
   @TempDir Path directory;

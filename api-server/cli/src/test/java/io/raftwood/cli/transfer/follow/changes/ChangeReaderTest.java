@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.follow.changes;
 
+import static io.raftwood.cli.transfer.follow.changes.JsonDialect.REDIS_8_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,13 +54,27 @@ class ChangeReaderTest {
     assertThatThrownBy(() -> read(database, line)).hasMessageContainingAll("cannot apply", why);
   }
 
+  @Test
+  void aDocumentIsFollowedAlsoBehindOneThatIsNot() throws IOException {
+    FollowScope scope =
+        new FollowScope(Map.of(0, 0), new GlobPattern(Bytes.utf8("m*")), false, () -> REDIS_8_8);
+    assertThat(read(0, "JSON.MSET x $ 1 m $ 2", scope).writes())
+        .extracting(SourceChange.Write::arguments)
+        .containsExactly(arguments("json.set m $ 2"));
+  }
+
   private static SourceChange read(int database, String line) throws IOException {
     Map<Integer, Integer> all =
         IntStream.range(0, KvLimits.DATABASES).boxed().collect(Collectors.toMap(n -> n, n -> n));
+    return read(database, line, new FollowScope(all, GlobPattern.ALL, false, () -> REDIS_8_8));
+  }
+
+  private static SourceChange read(int database, String line, FollowScope scope)
+      throws IOException {
     return new ChangeReader(
             new ByteArrayInputStream(RespCodec.encode(List.of(arguments(line))).unsafeArray()),
             new StreamPosition(0, database),
-            new FollowScope(all, GlobPattern.ALL, false))
+            scope)
         .next();
   }
 
