@@ -2,11 +2,15 @@ package io.raftwood.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +74,15 @@ class WipeCommandTest {
       assertThat(run.out()).contains("Type n1 to delete everything in").contains("is empty");
     }
     assertThat(data).isDirectoryNotContaining(file -> !file.endsWith("node.lock"));
+  }
+
+  @Test
+  void theNextStartStillAsksForPasswords() throws IOException {
+    Files.writeString(data.resolve("kept-settings"), "auth.enabled=true\n");
+    assertThat(CliRun.of("wipe", "--yes", "--force", "-c", config.toString()).exitCode()).isZero();
+    assertThat(data.resolve("identity")).doesNotExist();
+    var next = ConfigLoader.loadNode(Optional.of(config), Map.of(), List.of());
+    assertThat(next.config().auth().enabled()).isTrue();
   }
 
   @Test

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * directory, so that a start that leaves one out goes on with its last value.
  */
 public final class KeptSettings {
-  private static final String FILE = "kept-settings";
+  /** The name of the file in the data directory. */
+  public static final String FILE = "kept-settings";
 
   private static final List<Rule> RULES =
       List.of(

@@ -199,10 +199,11 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
    *
    * @param stateEntries names of which at least one is in the directory of a node, if the identity
    *     is not
+   * @param spared the name of a file that stays
    * @throws DataDirectoryException when it is not a node's directory, is in use, or cannot be
    *     emptied
    */
-  public static void wipe(Path directory, List<String> stateEntries) {
+  public static void wipe(Path directory, List<String> stateEntries, String spared) {
     boolean ofNode =
         Files.exists(directory.resolve(IDENTITY_FILE))
             || stateEntries.stream().anyMatch(entry -> Files.exists(directory.resolve(entry)));
@@ -215,7 +216,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
       Files.deleteIfExists(directory.resolve(IDENTITY_FILE));
       DurableFiles.sync(directory);
       for (Path entry : entries(directory)) {
-        if (!entry.getFileName().toString().equals(LOCK_FILE)) {
+        if (!entry.endsWith(LOCK_FILE) && !entry.endsWith(spared)) {
           DurableFiles.deleteTree(entry);
         }
       }
