@@ -21,6 +21,7 @@ import io.raftwood.admin.SyncStatus;
 import io.raftwood.admin.TimeAdmin;
 import io.raftwood.admin.ZoneHealth;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
@@ -59,6 +60,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The admin API of this node, served from its own replicas and the other nodes' reports. */
@@ -291,8 +293,11 @@ final class NodeAdmin implements ClusterAdmin {
 
   @Override
   public CompletableFuture<NodeChangeResult> change(
-      NodeChange change, boolean force, Deadline deadline) {
-    return changes.make(change, force, deadline);
+      NodeChange change,
+      boolean force,
+      Function<List<GroupPreference>, CompletableFuture<Void>> guard,
+      Deadline deadline) {
+    return changes.make(change, force, guard, deadline);
   }
 
   @Override

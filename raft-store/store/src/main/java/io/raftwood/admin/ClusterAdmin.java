@@ -1,6 +1,7 @@
 package io.raftwood.admin;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlanner;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The administration interface of a cluster, on any node. Thread-safe; no method blocks. */
 public interface ClusterAdmin {
@@ -100,8 +102,14 @@ public interface ClusterAdmin {
    *
    * @param force whether to go on though a change of the same groups is in progress, or a group
    *     shrinks
+   * @param guard gets the new voters of each plan before that is proposed; its failure is that of
+   *     the change
    */
-  CompletableFuture<NodeChangeResult> change(NodeChange change, boolean force, Deadline deadline);
+  CompletableFuture<NodeChangeResult> change(
+      NodeChange change,
+      boolean force,
+      Function<List<GroupPreference>, CompletableFuture<Void>> guard,
+      Deadline deadline);
 
   /**
    * What {@link #change} would return now, as far as this node can tell; nothing is changed.

@@ -21,6 +21,7 @@ import io.raftwood.admin.SyncStatus;
 import io.raftwood.admin.TimeAdmin;
 import io.raftwood.admin.TimeAdmin.GroupTime;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -321,7 +323,10 @@ final class FakeAdmin implements ClusterAdmin {
 
   @Override
   public CompletableFuture<NodeChangeResult> change(
-      NodeChange change, boolean force, Deadline deadline) {
+      NodeChange change,
+      boolean force,
+      Function<List<GroupPreference>, CompletableFuture<Void>> guard,
+      Deadline deadline) {
     changes.add(change + (force ? " by force" : ""));
     return hashed.thenApply(done -> response);
   }

@@ -98,18 +98,27 @@ public final class OperatorChanges {
     return groups;
   }
 
-  /** Makes {@code change}; see {@link io.raftwood.admin.ClusterAdmin#change}. */
+  /** Makes {@code change} without a guard. */
   public CompletableFuture<NodeChangeResult> make(
       NodeChange change, boolean force, Deadline deadline) {
+    return make(change, force, _ -> CompletableFuture.completedFuture(null), deadline);
+  }
+
+  /** Makes {@code change}; see {@link io.raftwood.admin.ClusterAdmin#change}. */
+  public CompletableFuture<NodeChangeResult> make(
+      NodeChange change,
+      boolean force,
+      Function<List<GroupPreference>, CompletableFuture<Void>> guard,
+      Deadline deadline) {
     long epoch = directory.epoch();
-    return attempt(change, force, deadline, REPETITIONS_MAX)
+    return attempt(change, force, guard, deadline, REPETITIONS_MAX)
         .thenCompose(reply ->
             reply.verdict() == Verdict.MADE
                 ? CompletableFuture.completedFuture(reply)
                 : reconsider(
                     reply,
                     epoch,
-                    () -> attempt(change, force, deadline, REPETITIONS_MAX),
+                    () -> attempt(change, force, guard, deadline, REPETITIONS_MAX),
                     deadline));
   }
 
@@ -152,7 +161,11 @@ public final class OperatorChanges {
   }
 
   private CompletableFuture<NodeChangeResult> attempt(
-      NodeChange change, boolean force, Deadline deadline, int repetitions) {
+      NodeChange change,
+      boolean force,
+      Function<List<GroupPreference>, CompletableFuture<Void>> guard,
+      Deadline deadline,
+      int repetitions) {
     Optional<ClusterMap> map = directory.map();
     if (map.isEmpty()) {
       return CompletableFuture.failedFuture(ClusterDirectory.noMember());
@@ -167,15 +180,16 @@ public final class OperatorChanges {
     if (busy.isPresent()) {
       return CompletableFuture.completedFuture(inFlight(busy.get()));
     }
-    return propose
-        .apply(wish.command(), deadline)
+    return guard
+        .apply(wish.groups())
+        .thenCompose(allowed -> propose.apply(wish.command(), deadline))
         .thenCompose(result ->
             result instanceof ClusterResult.Accepted && wish.then().isPresent()
                 ? propose.apply(wish.then().get(), deadline)
                 : CompletableFuture.completedFuture(result))
         .thenCompose(result ->
             result instanceof ClusterResult.EpochMismatch && repetitions > 0
-                ? attempt(change, force, deadline, repetitions - 1)
+                ? attempt(change, force, guard, deadline, repetitions - 1)
                 : CompletableFuture.completedFuture(reply(wish, result)));
   }
 

@@ -145,6 +145,19 @@ class OperatorChangesTest {
   }
 
   @Test
+  void theGuardJudgesAPlanThatOnlyANewerMapAllows() {
+    ClusterMap grown = InitialPlacement.of(Formations.of(5, 1));
+    committed.add(
+        new ClusterMap(MAP.clusterId(), MAP.epoch() + 1, grown.nodes(), MAP.groups(), MAP.cache()));
+    NodeChange change = new NodeChange.Drain("n5");
+    assertThat(changes.plan(change, false).verdict()).isEqualTo(Verdict.NO_SUCH_NODE);
+    CompletableFuture<Void> objection = CompletableFuture.failedFuture(new IllegalStateException());
+
+    assertThat(changes.make(change, false, _ -> objection, soon())).isCompletedExceptionally();
+    assertThat(proposed).isEmpty();
+  }
+
+  @Test
   void onlyADrainedNodeIsRemoved() {
     assertThat(make(new NodeChange.Remove("n3")).message())
         .isEqualTo("node n3 should host data-0: drain it first");

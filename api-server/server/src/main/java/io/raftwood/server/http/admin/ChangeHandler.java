@@ -1,10 +1,9 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
-import io.raftwood.cluster.GroupPreference;
-import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * {@code admin/nodes/...}, {@code admin/leader/...}, {@code admin/groups/spread|place} and {@code
@@ -84,29 +82,18 @@ public final class ChangeHandler {
   }
 
   private void make(ApiExchange call, NodeChange change) {
-    boolean force = force(call);
-    Deadline deadline = call.deadline();
-    // Without a map there is no plan, and the change says why.
-    List<GroupPreference> moves =
-        admin.clusterMap().isPresent() ? admin.plan(change, force).groups() : List.of();
-    respond(call, moves, () -> admin.change(change, force, deadline));
+    GrowthAdmin growth = GrowthHandler.growth(admin, call);
+    respond(call, admin.change(change, force(call), growth::demandHistory, call.deadline()));
   }
 
   private void plan(ApiExchange call, NodeChange change) {
     NodeChangeResult plan = admin.plan(change, force(call));
-    respond(call, plan.groups(), () -> CompletableFuture.completedFuture(plan));
+    GrowthAdmin growth = GrowthHandler.growth(admin, call);
+    respond(call, growth.demandHistory(plan.groups()).thenApply(allowed -> plan));
   }
 
-  /** Responds with {@code result}, unless {@code moves} would end the history. */
-  private void respond(
-      ApiExchange call,
-      List<GroupPreference> moves,
-      Supplier<CompletableFuture<NodeChangeResult>> result) {
-    CompletableFuture<Reply> reply =
-        GrowthHandler.growth(admin, call)
-            .demandHistory(moves)
-            .thenCompose(allowed -> result.get())
-            .thenApply(ChangeHandler::reply);
+  private static void respond(ApiExchange call, CompletableFuture<NodeChangeResult> result) {
+    CompletableFuture<Reply> reply = result.thenApply(ChangeHandler::reply);
     call.respondWhen(GrowthHandler.orRefusal(reply, Outcome.CHANGE_REFUSED), done -> done);
   }
 
