@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -9,6 +10,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +109,15 @@ class WipeCommandTest {
       assertThat(run.exitCode()).isEqualTo(3);
     }
     assertThat(data.resolve("identity")).exists();
+  }
+
+  @Test
+  void theNextStartStillAsksForPasswords() throws IOException {
+    Files.writeString(data.resolve("kept-settings"), "auth.enabled=true\n");
+    assertThat(CliRun.of("wipe", "--yes", "--force", "-c", config.toString()).exitCode()).isZero();
+    assertThat(data.resolve("identity")).doesNotExist();
+    var next = ConfigLoader.loadNode(Optional.of(config), Map.of(), List.of());
+    assertThat(next.config().auth().enabled()).isTrue();
   }
 
   @Test
