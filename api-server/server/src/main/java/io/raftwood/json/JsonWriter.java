@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  * Member names are not escaped. Not thread-safe.
  */
 public final class JsonWriter {
+  /** Escapes can make a text six times as long, and the library writes at most 64 MiB. */
+  private static final int TEXT_BYTES_MAX = 10 << 20;
+
   private final StringBuilder text = new StringBuilder(128).append('{');
 
   public JsonWriter put(String name, String value) {
@@ -23,9 +26,12 @@ public final class JsonWriter {
     return this;
   }
 
-  /** Adds UTF-8 as {@code "name":"text"}, and any other bytes as {@code "nameBase64":"..."}. */
+  /**
+   * Adds up to 10 MiB of UTF-8 as {@code "name":"text"}, and any other bytes as {@code
+   * "nameBase64":"..."}.
+   */
   public JsonWriter put(String name, Bytes value) {
-    return value.isUtf8(0, value.length())
+    return value.length() <= TEXT_BYTES_MAX && value.isUtf8(0, value.length())
         ? put(name, value.toUtf8())
         : base64(name + "Base64", value);
   }
