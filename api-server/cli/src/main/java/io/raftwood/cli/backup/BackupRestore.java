@@ -9,6 +9,7 @@ import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.script.Library;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -32,6 +34,7 @@ final class BackupRestore {
   private final TransferProgress pace;
   private final PrintWriter out;
   private final KindConflicts conflicts = new KindConflicts();
+  private final Gaps gaps = new Gaps();
   private long written;
   private long kept;
   private long expired;
@@ -85,14 +88,15 @@ final class BackupRestore {
     }
     // Behind the data, which is not to be evicted half restored; before the end, so that it
     // resumes.
-    new SavedSettings(session).restore(manifest.json());
+    new SavedSettings(session).restore(manifest.json(), gaps);
     session.send(request("end", id));
     report(cluster, shift);
     missing.print(out);
     if (refused > 0) {
-      throw incomplete(conflicts.find(reader, manifest));
+      gaps.add(refusals(conflicts.find(reader, manifest)));
     }
-    requireAllSlots(manifest);
+    missingSlots(manifest).ifPresent(gaps::add);
+    gaps.requireNone("not restored");
     return ExitCode.OK;
   }
 
@@ -109,13 +113,19 @@ final class BackupRestore {
 
   /** Rejects a backup with missing slots: older versions do not notice a split while saving. */
   static void requireAllSlots(Manifest manifest) {
-    if (manifest.missingSlots() > 0) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "the backup lacks the data of "
-              + Plural.of(manifest.missingSlots(), "slot")
-              + ": an older version of this command saved it while a group split");
+    Optional<String> missing = missingSlots(manifest);
+    if (missing.isPresent()) {
+      throw new CommandFailedException(ExitCode.FAILED, missing.get());
     }
+  }
+
+  static Optional<String> missingSlots(Manifest manifest) {
+    return Optional.of(manifest.missingSlots())
+        .filter(slots -> slots > 0)
+        .map(slots ->
+            "the backup lacks the data of "
+                + Plural.of(slots, "slot")
+                + ": an older version of this command saved it while a group split");
   }
 
   /** A deterministic restore ID, so that an interrupted restore can resume. */
@@ -144,10 +154,10 @@ final class BackupRestore {
     }
     if (part.hasLibraries() && counts.refused() > 0) {
       String name = Library.nameOf(LibraryArchive.text(ArchivePage.decodeItems(payload).get(0)));
-      session.warn(
-          "raftwood: the library "
+      gaps.add(
+          "the library "
               + name
-              + " is not restored: those that clients have loaded here"
+              + ": those that clients have loaded here"
               + " have one of its functions, or leave it no space");
     }
     pace.passed(part.content() + " of " + part.group(), payload.length() + 4L, items);
@@ -168,15 +178,13 @@ final class BackupRestore {
     out.flush();
   }
 
-  private CommandFailedException incomplete(List<String> tables) {
-    return new CommandFailedException(
-        ExitCode.FAILED,
-        refused
-            + " items were not restored: "
-            + (tables.isEmpty()
-                ? "a client created a table, tree or function of the same name during the restore"
-                : "groups of the backup that are merged here have tables of the same name but different"
-                    + " kinds. A new cluster with the slot ranges of the backup takes them all\n  "
-                    + String.join("\n  ", tables)));
+  private String refusals(List<String> tables) {
+    return Plural.of(refused, "item")
+        + ": "
+        + (tables.isEmpty()
+            ? "a client created a table, tree or function of the same name during the restore"
+            : "groups of the backup that are merged here have tables of the same name but different"
+                + " kinds. A new cluster with the slot ranges of the backup takes them all\n  "
+                + String.join("\n  ", tables));
   }
 }

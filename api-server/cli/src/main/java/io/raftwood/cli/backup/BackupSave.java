@@ -102,6 +102,7 @@ final class BackupSave {
     report(name, writer.finish(facts), writer.size());
     out.println("positions: " + source.positions());
     out.flush();
+    source.gaps().requireNone(name + " is saved, but not all of it is of that moment");
   }
 
   private ClusterReader.GroupTask copying(String group, BackupWriter writer, JSONArray views) {

@@ -9,6 +9,7 @@ import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.raft.RecoveryTarget;
 import io.raftwood.raft.RecoveryWindow;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class PastReader {
   private final ClusterSummary cluster;
   private final PastMoment moment;
   private final Map<String, Long> chosen = new TreeMap<>();
+  private final Gaps gaps = new Gaps();
   private ClusterWindows windows;
 
   /** The time of the latest named entry so far. */
@@ -73,6 +75,11 @@ final class PastReader {
     return chosen.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
+  /** The groups that were read at another moment than the one asked for. */
+  Gaps gaps() {
+    return gaps;
+  }
+
   /** Runs {@code task} on the group's past state; again if a node fails. */
   void read(ClusterSummary.Group group, ClusterReader.GroupTask task) throws IOException {
     ClusterReader.GroupTask noting =
@@ -101,7 +108,7 @@ final class PastReader {
     Optional<RecoveryWindow> window = windows.atOrAfter(group.name(), wanted);
     if (window.isEmpty()) {
       ClusterReader.readNow(session, cluster, group, task);
-      warnOfLater(group, wanted, "now");
+      noteLater(group, wanted, "now");
       return;
     }
     RecoveryTarget target =
@@ -118,14 +125,13 @@ final class PastReader {
       return;
     }
     if (!target.equals(wanted)) {
-      warnOfLater(group, wanted, ClusterWindows.from(window.get()));
+      noteLater(group, wanted, ClusterWindows.from(window.get()));
     }
   }
 
-  private void warnOfLater(ClusterSummary.Group group, RecoveryTarget wanted, String saved) {
-    pace.end();
-    session.warn(
-        ("raftwood: warning: %s has no history for %s, so it is saved as of %s,"
+  private void noteLater(ClusterSummary.Group group, RecoveryTarget wanted, String saved) {
+    gaps.add(
+        ("%s has no history for %s, so it is saved as of %s,"
                 + " without what was deleted there in between")
             .formatted(group.name(), wanted, saved));
   }
@@ -174,7 +180,7 @@ final class PastReader {
       }
       task.run(node, new GroupReader(session, endpoint, view));
       if (target.isTime()) {
-        skew(group.name(), ready).ifPresent(session::warn);
+        skew(group.name(), ready).ifPresent(gaps::add);
       }
     } finally {
       end.run();
@@ -217,14 +223,14 @@ final class PastReader {
     }
   }
 
-  /** The warning for a replay whose replicated time was off. */
+  /** Says if the replicated time of a replay was off. */
   static Optional<String> skew(String group, JSONObject ready) {
     long lag = ready.getLongValue("lagMillis");
     long lead = ready.getLongValue("leadMillis");
     return Math.max(lag, lead) < SKEW_MILLIS_MIN
         ? Optional.empty()
         : Optional.of(
-            "raftwood: warning: the time of %s was about %s s %s the wall clock, so its data is that much %s"
+            "the time of %s was about %s s %s the wall clock, so its data is that much %s"
                 .formatted(
                     group,
                     Math.max(lag, lead) / 1000,

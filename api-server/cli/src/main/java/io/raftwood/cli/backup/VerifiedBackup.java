@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A backup whose every byte was checked, for an import. Not thread-safe. */
@@ -46,8 +48,12 @@ public final class VerifiedBackup {
     }
   }
 
-  /** Fails if it lacks a part of the cluster's data. */
-  public void requireAllSlots() {
-    BackupRestore.requireAllSlots(manifest);
+  public List<DatabaseLimits.Limit> limits() {
+    return SavedSettings.limitsOf(manifest.json());
+  }
+
+  /** Says if it lacks a part of the cluster's data. */
+  public Optional<String> missingSlots() {
+    return BackupRestore.missingSlots(manifest);
   }
 }

@@ -9,17 +9,16 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
-import io.raftwood.cli.transfer.cluster.ImportCalls;
 import io.raftwood.cli.transfer.cluster.ImportCounts;
 import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
 import io.raftwood.cli.transfer.cluster.LibraryImport;
-import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.file.PartImport;
 import io.raftwood.cli.transfer.file.PartOptions;
 import io.raftwood.cli.transfer.follow.FollowOptions;
@@ -43,7 +42,6 @@ import io.raftwood.cli.transfer.state.TransferState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,12 +67,10 @@ import picocli.CommandLine.Spec;
           + " RDB file of Redis (FILE, also gzipped; - is"
           + " standard input), or the data of a running hustdb or Redis. Needs the admin role.",
       "Of a backup or an export it takes everything, or what --from-database, --match, --table and"
-          + " --tree select. From a backup, a key that exists is kept whole, or with --overwrite"
-          + " replaced whole.",
-      "From an export, a record is imported unless it exists with the same or a higher"
-          + " version. An existing tree key keeps its value. Revisions and tree node ids are new.",
-      "From Redis or Valkey it copies the keys of all built-in types, and skips existing"
-          + " keys. Keys that cannot be imported are listed, and the exit code is then 1."
+          + " --tree select. From Redis or Valkey it copies the keys of all built-in types."
+          + " A database keeps its number.",
+      "A key that exists is kept, or with --overwrite replaced whole. Revisions and tree node ids are new.",
+      "What is left out or missed is named, and the exit code is then 1."
     },
     footer = {
       "",
@@ -90,11 +86,13 @@ import picocli.CommandLine.Spec;
           + " file: run it again to resume."
     })
 public final class ImportCommand implements Callable<Integer> {
+  private static final String NOT_IMPORTED = "not imported";
+
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
   @Mixin private RequestFlags options;
 
-  @Option(names = "--overwrite", description = "Replace existing records, whatever their version.")
+  @Option(names = "--overwrite", description = "Replace existing keys, each as a whole.")
   private boolean overwrite;
 
   @Option(
@@ -159,12 +157,7 @@ public final class ImportCommand implements Callable<Integer> {
         fromFile(session, pace);
       } else {
         ImportSink sink =
-            new ImportSink(
-                session,
-                new TargetKeys(session),
-                ImportRule.byItem(overwrite),
-                /* redisAlone= */ false,
-                what -> session.warn(ImportCalls.warning(what)));
+            new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ false);
         Path kept = state.orElse(Path.of("hustdb-import.state"));
         new HustdbImport(
                 new HustdbSource(
@@ -173,7 +166,7 @@ public final class ImportCommand implements Callable<Integer> {
                 pace,
                 new ImportPosition(session, sink, Optional.of(kept), String.join(",", source)))
             .run();
-        report(sink.counts(), pace);
+        report(sink, pace);
       }
     } catch (UnreadableTextException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
@@ -237,26 +230,22 @@ public final class ImportCommand implements Callable<Integer> {
       TransferProgress pace,
       DatabaseChoice choice,
       Function<KeyDestination, List<String>> copy) {
-    List<String> gaps;
+    Gaps gaps = new Gaps();
     try (LeftOutKeys leftOut = new LeftOutKeys(stateOfRedis())) {
       RedisPosition position =
           new RedisPosition(session, new TransferState(stateOfRedis()), leftOut, choice);
       if (verify) {
         try (KeyComparison comparison =
             new KeyComparison(session, position, leftOut, spoolDirectory())) {
-          gaps = copy.apply(comparison);
+          gaps.addAll(copy.apply(comparison));
           say(comparison.counts(), pace);
         }
       } else {
-        gaps = copy.apply(new KeyWrites(session, position, overwrite));
+        gaps.addAll(copy.apply(new KeyWrites(session, position, overwrite)));
         say(position.counts(), pace);
       }
     }
-    if (!gaps.isEmpty()) {
-      String heading = verify ? "different, or not compared:" : "not imported:";
-      throw new CommandFailedException(
-          ExitCode.FAILED, heading + "\n  " + String.join("\n  ", gaps));
-    }
+    gaps.requireNone(verify ? "different, or not compared" : NOT_IMPORTED);
   }
 
   /** Imports or compares the libraries that {@code read} gives, and then the {@code keys}. */
@@ -266,14 +255,15 @@ public final class ImportCommand implements Callable<Integer> {
       Function<Consumer<String>, List<Bytes>> read,
       Supplier<List<String>> keys) {
     LibraryImport libraries = new LibraryImport(session);
-    List<Bytes> texts = read.apply(libraries.warn());
-    List<String> gaps = new ArrayList<>();
-    if (!texts.isEmpty() && from.selects(choice)) {
-      libraries.warn().accept(LibraryImport.SELECTED);
+    Gaps gaps = new Gaps();
+    boolean wanted = !from.selects(choice);
+    List<Bytes> texts = read.apply(wanted ? gaps::add : unwanted -> {});
+    if (!texts.isEmpty() && !wanted) {
+      session.warn("raftwood: " + LibraryImport.SELECTED);
     } else if (verify) {
       gaps.addAll(libraries.differing(texts));
     } else if (!texts.isEmpty()) {
-      ImportCounts counts = libraries.put(texts, overwrite);
+      ImportCounts counts = libraries.put(texts, overwrite, gaps);
       spec.commandLine()
           .getOut()
           .println(
@@ -284,7 +274,7 @@ public final class ImportCommand implements Callable<Integer> {
                   + " kept as they were");
     }
     gaps.addAll(keys.get());
-    return gaps;
+    return gaps.list();
   }
 
   private void fromFile(CommandSession session, TransferProgress pace) throws IOException {
@@ -324,7 +314,7 @@ public final class ImportCommand implements Callable<Integer> {
             session,
             input,
             part.selection(from),
-            part.rule(input.isBackup(), overwrite),
+            ImportRule.of(overwrite),
             state,
             () ->
                 new TransferProgress(
@@ -332,7 +322,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (part.isDryRun()) {
       selected.dryRun(spec.commandLine().getOut());
     } else {
-      selected.run(pace, counts -> report(counts, pace));
+      selected.run(pace, sink -> report(sink, pace));
     }
   }
 
@@ -349,19 +339,17 @@ public final class ImportCommand implements Callable<Integer> {
     spec.commandLine().getOut().flush();
   }
 
-  private void report(ImportCounts counts, TransferProgress pace) {
+  private void report(ImportSink sink, TransferProgress pace) {
+    ImportCounts counts = sink.counts();
     say(counts.summary(), pace);
     if (counts.replaced() > 0) {
       spec.commandLine().getOut().println("replaced: " + counts.replaced() + " that existed");
       spec.commandLine().getOut().flush();
     }
-    if (counts.refused() > 0) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "rejected "
-              + Plural.of(counts.refused(), "record")
-              + ": a key or table of the same name is of another kind here, a list lacks the elements before"
-              + " or was changed meanwhile, or a stream lacks the group");
+    if (counts.refused() > 0 && sink.gaps().list().isEmpty()) {
+      // The names may be unknown: the checkpoints of earlier releases have only the number.
+      sink.gaps().add(Plural.of(counts.refused(), "record") + " that the cluster has rejected");
     }
+    sink.gaps().requireNone(NOT_IMPORTED);
   }
 }

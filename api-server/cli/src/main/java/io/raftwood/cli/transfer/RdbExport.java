@@ -1,9 +1,11 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.cli.backup.ClusterReader;
+import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.transfer.cluster.RecordPages;
 import io.raftwood.cli.transfer.state.LeftOutKeys;
 import io.raftwood.redis.rdb.RdbVersion;
@@ -14,10 +16,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Exports the cluster as an RDB file. That is of one moment and has one checksum, so it starts over
- * where an export of lines would resume. Methods throw {@link CommandFailedException}.
- */
+/** Exports the cluster as an RDB file. Methods throw {@link CommandFailedException}. */
 final class RdbExport {
   private final CommandSession session;
   private final TransferProgress pace;
@@ -52,10 +51,7 @@ final class RdbExport {
     Path spools =
         file.map(path -> path.toAbsolutePath().getParent())
             .orElse(Path.of(System.getProperty("java.io.tmpdir")));
-    try (ExportFile out =
-            file.isPresent()
-                ? ExportFile.to(file.get(), source.cluster(), false)
-                : ExportFile.to(standardOutput);
+    try (ExportFile out = ExportFile.to(file, standardOutput);
         RdbWriter writer = new RdbWriter(out.stream(), version, spools)) {
       if (withJson) {
         writer.includeJson();
@@ -71,7 +67,9 @@ final class RdbExport {
                 }
               },
               writer::addLibrary);
-      String leftOut = writer.finish(trees);
+      Gaps gaps = new Gaps();
+      gaps.addAll(writer.finish(trees));
+      new DatabaseLimits(session).all().forEach(limit -> gaps.add(limit.label()));
       out.done();
       pace.end();
       session.warn(
@@ -81,8 +79,9 @@ final class RdbExport {
               LeftOutKeys.counted(writer.keys()),
               version.servers(),
               pace.seconds()));
-      session.warn("raftwood: left out, since RDB cannot hold them: " + leftOut);
+
       writer.warning().ifPresent(text -> session.warn("raftwood: warning: " + text));
+      gaps.requireNone("the file has everything else, but RDB cannot hold");
     }
   }
 

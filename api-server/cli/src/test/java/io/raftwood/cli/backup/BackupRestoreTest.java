@@ -41,13 +41,13 @@ class BackupRestoreTest {
       assertThat(restore.exitCode()).isEqualTo(1);
       assertThat(restore.out()).contains("2 written");
       assertThat(restore.err())
-          .contains("2 items were not restored", "table both has 1 hash field and 2 set members")
+          .contains("not restored", "2 items", "table both has 1 hash field and 2 set members")
           .doesNotContain("plain");
 
       Bytes line = Bytes.utf8("{\"kind\":\"member\",\"table\":\"both\",\"member\":\"b\"}");
       CliRun imported = CliRun.withInput(line.toArray(), "import", "-", "-e", node.address());
       assertThat(imported.exitCode()).isEqualTo(1);
-      assertThat(imported.err()).contains("rejected 1 record", "another kind");
+      assertThat(imported.err()).contains("not imported", "1 record that the cluster has rejected");
     }
   }
 

@@ -164,8 +164,8 @@ class BackupSaveTest {
   void aPositionIsTakenAlthoughAnotherGroupsHistoryBeginsLater() {
     oldest = 2000;
     assertThat(saveAt("1970-01-01T00:00:01Z", 1).err()).contains("outside the history of data-1");
-    assertThat(saveAt("data-0=7", 0).err())
-        .contains("warning: data-1", "as of 1970-01-01T00:00:02Z");
+    assertThat(saveAt("data-0=7", 1).err())
+        .contains("is saved, but", "data-1 has no history", "as of 1970-01-01T00:00:02Z");
     assertThat(replays).containsExactly("data-0&index=7", "data-1&index=2000");
   }
 
@@ -176,14 +176,14 @@ class BackupSaveTest {
           oldest = call.endsWith("page") ? 3000 : oldest;
           return "";
         };
-    assertThat(saveAt("data-0=7", 0).err()).contains("as of 1970-01-01T00:00:03Z");
+    assertThat(saveAt("data-0=7", 1).err()).contains("as of 1970-01-01T00:00:03Z");
   }
 
   @Test
   void aPositionIsTakenAlthoughAnotherGroupHasNoHistory() {
     oldest = 0;
     assertThat(saveAt("data-1=7", 1).err()).contains("outside the history of data-1");
-    assertThat(saveAt("data-0=7", 0).err()).contains("warning: data-1", "as of now");
+    assertThat(saveAt("data-0=7", 1).err()).contains("data-1 has no history", "as of now");
     assertThat(manifest().getBooleanValue("json")).as("a restore needs it").isTrue();
     assertThat(manifest().getJSONArray("parts")).hasSize(4);
   }

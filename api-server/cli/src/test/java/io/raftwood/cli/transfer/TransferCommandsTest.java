@@ -2,7 +2,9 @@ package io.raftwood.cli.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.transfer.item.ItemLines;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -126,7 +128,7 @@ class TransferCommandsTest {
         .contains(
             "says that lines 1 to 2000 are imported, but", "not-found", "nothing was imported");
 
-    assertThat(run("kv", "put", "k2000", "v").exitCode()).isZero();
+    node.setInRedis("k2000");
     CliRun rest = imported(keys("k", 2101));
     assertThat(rest.err()).contains("lines 1 to 2000 are already imported");
     assertThat(rest.out()).contains("imported: 1 written, 100 kept as they were");
@@ -137,7 +139,7 @@ class TransferCommandsTest {
         new String[][] {
           {kept, keys("other", 2101)},
           {kept.replace("cccc", "cccd"), keys("k", 2101)},
-          {kept.replace("\"overwrite\":\"false\"", "\"overwrite\":\"true\""), keys("k", 2101)},
+          {kept.replace("\"overwrite\":\"keep\"", "\"overwrite\":\"replace\""), keys("k", 2101)},
           {"{\"bytes\":90,\"lines\":2}", keys("k", 2101)}
         }) {
       Files.writeString(position, other[0]);
@@ -150,14 +152,10 @@ class TransferCommandsTest {
 
   /** Nobody could say whether they are still there. */
   @Test
-  void anImportOfObjectsOnlyBeginsAnew() throws IOException {
-    StringBuilder lines = new StringBuilder();
-    for (int i = 0; i < 2001; i++) {
-      lines.append("{\"kind\":\"element\",\"type\":\"set\",\"key\":\"s\",\"element\":\"m");
-      lines.append(i).append("\"}\n");
-    }
+  void anImportOfExpiringKeysOnlyBeginsAnew() throws IOException {
+    String lines = keys("k", 2001).replace("}", ",\"expires\":4000000000000}");
     assertThat(imported(lines + "oops\n").exitCode()).isEqualTo(1);
-    CliRun again = imported(lines.toString());
+    CliRun again = imported(lines);
     assertThat(again.err()).contains("importing from the beginning");
     assertThat(again.exitCode()).isZero();
   }
@@ -168,7 +166,7 @@ class TransferCommandsTest {
     String[] command = {"import", "-", "--state", position.toString(), "-e", node.address()};
     byte[] begun = (keys("k", 2000) + "oops").getBytes(StandardCharsets.UTF_8);
     assertThat(CliRun.withInput(begun, command).exitCode()).isEqualTo(1);
-    assertThat(run("kv", "put", "k2000", "v").exitCode()).isZero();
+    node.setInRedis("k2000");
     byte[] other = keys("other", 2001).getBytes(StandardCharsets.UTF_8);
     assertThat(CliRun.withInput(other, command).err())
         .contains("standard input cannot be read a second time; nothing was imported");
@@ -194,15 +192,55 @@ class TransferCommandsTest {
         .contains("already exists: choose another name");
     Files.delete(file);
     assertThat(run("export", file.toString()).exitCode()).isZero();
-    assertThat(Files.readAllLines(file)).hasSize(3);
+    assertThat(Files.readAllLines(file))
+        .hasSize(5)
+        .startsWith(ItemLines.BEGIN)
+        .endsWith(ItemLines.END);
     assertThat(run("export", "-").out()).isEqualTo(Files.readString(file));
     assertThat(files()).containsExactly(file);
-    // What another build has left: a part under the name itself.
-    Files.writeString(file, "{\"kind\":\"key\"");
-    Path progress = directory.resolve("all.jsonl.progress");
-    Files.writeString(progress, "{\"cluster\":\"another\",\"bytes\":3,\"lines\":0}");
+    // What an interrupted export has left is of another moment.
+    String whole = Files.readString(file);
+    Files.delete(file);
+    Files.writeString(directory.resolve("all.jsonl.partial"), keys("earlier", 100));
     assertThat(run("export", file.toString()).exitCode()).isZero();
-    assertThat(Files.readAllLines(file)).hasSize(3);
+    assertThat(file).hasContent(whole);
     assertThat(files()).containsExactly(file);
+  }
+
+  @Test
+  void aPipeThatIsCutShortFailsAlsoWhenItResumes() {
+    String[] command = {"import", "-", "--state", directory + "/position", "-e", node.address()};
+    byte[] cut = Bytes.utf8(ItemLines.BEGIN + "\n" + keys("k", 2100)).toArray();
+    assertThat(CliRun.withInput(cut, command).err()).contains("cut short after line 2101");
+    node.setInRedis("k1999");
+    CliRun again = CliRun.withInput(cut, command);
+    assertThat(again.exitCode()).isOne();
+    assertThat(again.err()).contains("resuming", "cut short after line 2101");
+  }
+
+  @Test
+  void anObjectWhoseLinesAreApartIsRefused() throws IOException {
+    String line = "{\"kind\":\"element\",\"type\":\"set\",\"key\":\"%s\",\"element\":%s}\n";
+    CliRun refused =
+        imported(line.formatted("a", 1) + line.formatted("b", 1) + line.formatted("a", 2));
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err())
+        .contains("line 3 belongs to database 0, key a", "nothing was imported");
+  }
+
+  @Test
+  void aResumedImportAnswersForWhatItsEarlierRunsLacked() throws IOException {
+    String[] command = {"import", file.toString(), "--all-databases", "--table=absent", "--tree=t"};
+    String head =
+        "{\"kind\":\"property\",\"tree\":\"t\",\"node\":\"1.2\",\"name\":\"p\",\"value\":1}\n";
+    Files.writeString(file, head + keys("k", 2100) + "oops\n");
+    assertThat(run(command).exitCode()).isOne();
+    node.setInRedis("k1999");
+    Files.writeString(file, head + keys("k", 2100));
+    CliRun rest = run(command);
+    assertThat(rest.exitCode()).isOne();
+    assertThat(rest.err())
+        .contains("resuming", "has no table absent", "tree t, property p")
+        .doesNotContain("has no tree");
   }
 }

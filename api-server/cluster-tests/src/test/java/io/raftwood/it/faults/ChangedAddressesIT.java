@@ -55,7 +55,7 @@ class ChangedAddressesIT {
   void theExportIsTheSameAfterwards() throws Exception {
     deploy();
     List<String> before = export();
-    assertThat(before).hasSize(RECORDS);
+    assertThat(before).as("the records, a first and a last line").hasSize(RECORDS + 2);
     List<String> commands = commands();
     assertThat(commands).hasSize(5);
 

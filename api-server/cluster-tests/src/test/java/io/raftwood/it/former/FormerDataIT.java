@@ -387,7 +387,11 @@ class FormerDataIT {
   }
 
   private List<String> comparable(Path export) throws IOException {
-    return Files.readAllLines(export).stream().sorted().toList();
+    // The exports of earlier releases lack these kinds.
+    return Files.readAllLines(export).stream()
+        .filter(line -> !line.matches("(?s)\\{\"kind\":\"(export|limit|property)\".*"))
+        .sorted()
+        .toList();
   }
 
   private Path copy(String name) throws IOException {

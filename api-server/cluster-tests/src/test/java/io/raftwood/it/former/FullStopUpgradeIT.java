@@ -3,6 +3,7 @@ package io.raftwood.it.former;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftwood.cli.transfer.item.ItemLines;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
@@ -148,6 +149,7 @@ class FullStopUpgradeIT {
     new CommandsHere(cluster).run("export " + file + " -e " + endpoint).ok();
     try (InputStream then = getClass().getResourceAsStream(FIXTURE + ".jsonl")) {
       assertThat(Files.readAllLines(file))
+          .filteredOn(line -> !line.equals(ItemLines.BEGIN) && !line.equals(ItemLines.END))
           .containsExactlyInAnyOrderElementsOf(
               new String(then.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
     }

@@ -113,7 +113,8 @@ class DocumentTransferTest {
   void anRdbFileHasDocumentsOnlyOnRequest() throws IOException {
     String before = ask("DUMP", "a");
     assertThat(commands.run("export --format rdb " + directory.resolve("plain")).err())
-        .contains("0 keys", "2 JSON documents (a, zz) without --rdb-json; 1 Bloom filter (f)");
+        .contains("0 keys", "2 JSON documents (a, zz) without --rdb-json", "1 Bloom filter (f)");
+    ask("DEL", "f");
     commands.run("export --format rdb --rdb-json " + directory.resolve("file")).ok();
     clear();
 

@@ -381,7 +381,7 @@ class FollowIT {
 
     String large = "#!lua name=c\nredis.register_function('c', redis.log)" + " ".repeat(1 << 20);
     RespClient.askOnce(redis.port, "FUNCTION", "LOAD", large);
-    assertThat(redis.importing(0, "--all-databases"))
+    assertThat(redis.importing(1, "--all-databases"))
         .contains("is not imported: a library has at most");
   }
 

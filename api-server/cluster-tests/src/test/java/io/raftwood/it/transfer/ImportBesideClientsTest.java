@@ -109,7 +109,6 @@ class ImportBesideClientsTest {
     "backup save, --overwrite",
     "export, ''",
     "export, --overwrite",
-    "export, --keep-existing",
     "export --format rdb, ''",
     "export --format rdb, --overwrite"
   })
@@ -148,7 +147,7 @@ class ImportBesideClientsTest {
   }
 
   @Test
-  void smallKeysOfAnotherTypeAreNamed() throws IOException {
+  void smallKeysOfAnotherTypeAreKept() throws IOException {
     users.ask("SET text v");
     users.ask("SET other v");
     users.fill("list-small", SMALL);
@@ -156,11 +155,8 @@ class ImportBesideClientsTest {
     users.ask("FLUSHDB");
     users.ask("SET list-small text");
     users.ask("SADD text member");
-    Ending ending = importing(file, "--all-databases", () -> {});
-    assertThat(ending.exitCode()).isEqualTo(1);
-    assertThat(ending.err())
-        .contains("database 1, key list-small", "database 1, key text")
-        .doesNotContain("key other");
+    assertThat(importing(file, "--all-databases", () -> {}).ok()).contains(" 1 written, 2 kept");
+    assertThat(users.ask("GET list-small")).containsExactly("text");
   }
 
   @Test
@@ -185,19 +181,18 @@ class ImportBesideClientsTest {
     importing(backup, "--all-databases", () -> {}).ok();
     users.ask("RPUSH list-large old-a old-b");
     assertThat(importing(saved("export"), "--all-databases", () -> {}).ok())
-        .contains(" 0 written, " + (length + 2) + " kept");
+        .contains(" 0 written, 1 kept");
     assertThat(users.left("list-large")).hasSize(length + 2);
   }
 
   @Test
-  void anExportOverwritesTheOldElementsOfAListWhereverTheyAreByNow() throws IOException {
+  void anExportReplacesAListWholeWhileClientsPush() throws IOException {
     users.fill("list-large", LARGE);
     Path file = saved("export");
     users.ask("RPUSH list-large old-tail");
     importing(file, "--overwrite", once("LPUSH list-large a b c")).ok();
-    assertThat(users.left("list-large"))
-        .isEqualTo(
-            Stream.concat(KeyUsers.elements(LARGE).stream(), Stream.of("old-tail")).toList());
+    assertThat(users.left("list-large")).isEqualTo(KeyUsers.elements(LARGE));
+    assertThat(users.ask("LRANGE list-large 0 2")).containsExactly("c", "b", "a");
   }
 
   @Test

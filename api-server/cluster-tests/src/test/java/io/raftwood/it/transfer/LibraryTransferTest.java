@@ -112,7 +112,7 @@ class LibraryTransferTest {
     load("b", "g", 3);
 
     importing(file + " --match x* --overwrite").ok();
-    importing(file + " --from-database 0 --overwrite").ok();
+    importing(file + " --from-database 0 --overwrite");
     assertThat(call("f") + call("g")).isEqualTo(NOT_FOUND + ":3");
     assertThat(importing(file.toString()).ok()).contains("1 written, 1 kept");
     assertThat(call("f") + call("g")).isEqualTo(":1:3");
@@ -120,12 +120,12 @@ class LibraryTransferTest {
     // The library that comes first gets its function only once the other one is replaced.
     load("a", "other", 4);
     load("b", "f", 5);
-    assertThat(importing(file + " --overwrite").err()).doesNotContain("warning");
+    assertThat(importing(file + " --overwrite").ok()).contains("2 written");
     assertThat(call("f") + call("g") + call("other")).isEqualTo(":1:2" + NOT_FOUND);
   }
 
   @Test
-  void aLibraryThatDoesNotLoadIsAWarning() throws IOException {
+  void aLibraryThatDoesNotLoadFailsTheImportAfterTheOthers() throws IOException {
     String lines =
         Stream.of("#!lua name=broken\nend", text("c", "f", 3), text("d", "h", 4))
             .map(text -> ItemLines.ofLibrary(Bytes.utf8(text)) + "\n")
@@ -133,7 +133,8 @@ class LibraryTransferTest {
     CommandsHere.Ending ending =
         importing("" + Files.writeString(directory.resolve("lines"), lines));
 
-    assertThat(ending.ok()).contains("1 written");
+    assertThat(ending.exitCode()).isOne();
+    assertThat(ending.out()).contains("1 written");
     assertThat(ending.err())
         .contains(
             "library broken is not imported: Error compiling function",
@@ -191,6 +192,6 @@ class LibraryTransferTest {
     assertThat(Files.readString(save("backup save"), StandardCharsets.ISO_8859_1))
         .containsPattern("\"family\":\\s*4")
         .doesNotContainPattern("\"family\":\\s*[^14\\s]|libraries");
-    assertThat(save("export")).isEmptyFile();
+    assertThat(Files.readAllLines(save("export"))).containsExactly(ItemLines.BEGIN, ItemLines.END);
   }
 }

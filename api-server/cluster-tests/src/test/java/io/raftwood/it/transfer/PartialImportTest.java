@@ -116,7 +116,7 @@ class PartialImportTest {
     importing(export, "--dry-run").ok();
     assertThat(in(0, "DEL zero one")).isEqualTo(":2");
     assertThat(isRedisAlone()).isTrue();
-    importing(export, "--keep-existing").ok();
+    importing(export, "").ok();
     assertThat(isRedisAlone()).isFalse();
   }
 
@@ -209,14 +209,18 @@ class PartialImportTest {
     tree("delete", ",'key':6");
     tree("insert", ",'key':6,'value':''");
 
-    String part = "--table stock --tree fruit --tree friut";
+    String part = "--table stock --tree fruit";
     Ending dry = importing(backup, part + " --dry-run");
     assertThat(dry.ok())
         .contains(
             "exists: table stock, field a\n",
             "exists: tree fruit, key 6\n",
             "2 new, 7 existing that would be kept");
-    assertThat(dry.err()).contains("has no tree friut").hasLineCount(1);
+    for (String wrong : List.of("--tree friut", "--table stok --dry-run", "--from-database 14")) {
+      Ending missing = importing(backup, wrong);
+      assertThat(missing.exitCode()).isOne();
+      assertThat(missing.err()).contains("has no ", wrong.split(" ", -1)[1]);
+    }
     assertThat(importing(backup, part).ok()).contains(" 2 written, 7 kept");
     assertThat(commands.run("kv hash get stock a").ok()).startsWith("new");
     assertThat(tree("get", ",'key':6")).contains("\"data\":\"\"");
@@ -229,14 +233,15 @@ class PartialImportTest {
   }
 
   @Test
-  void anExportSaysWhatItReplacedOrKeepsWhatExists() throws IOException {
+  void anExportKeepsWhatExistsOrSaysWhatItReplaced() throws IOException {
     in(4, "SET text 1", "SET text old", "SADD set old");
     Path export = saved("export");
     in(4, "FLUSHDB", "SET text new", "SADD set new");
     assertThat(importing(export, "--from-database 4 --keep-existing").ok())
         .contains(" 0 written, 2 kept");
     assertThat(in(4, "GET text")).isEqualTo(in(4, "SMEMBERS set")).isEqualTo("new");
-    assertThat(importing(export, "--from-database 4").ok()).contains(" 2 written", "replaced: 1 ");
+    assertThat(importing(export, "--from-database 4 --overwrite").ok())
+        .contains(" 2 written", "replaced: 2 ");
     assertThat(in(4, "GET text")).isEqualTo("old");
   }
 
@@ -272,10 +277,10 @@ class PartialImportTest {
     Path file = directory.resolve("lines");
     String small = members("a", 900) + members("b", 900) + members("c", 900);
     Files.writeString(file, small + members("large", 1500) + "oops\n");
-    assertThat(importing(file, "--keep-existing").exitCode()).isEqualTo(1);
+    assertThat(importing(file, "").exitCode()).isEqualTo(1);
     assertThat(in(6, "SCARD large")).isEqualTo(":1000");
     Files.writeString(file, small + members("large", 2500));
-    Ending rest = importing(file, "--keep-existing");
+    Ending rest = importing(file, "");
     assertThat(rest.ok()).contains(" 1 written, 0 kept");
     assertThat(rest.err())
         .contains("database 6, key large is incomplete", "lines 1 to 2700 are already");
@@ -285,7 +290,7 @@ class PartialImportTest {
   @Test
   void aHalfKeyIsDeletedOnlyByARunThatImportsItAgain() throws IOException {
     Path file = Files.writeString(directory.resolve("lines"), members("half", 1500) + "oops\n");
-    assertThat(importing(file, "--keep-existing").exitCode()).isEqualTo(1);
+    assertThat(importing(file, "").exitCode()).isEqualTo(1);
     in(6, "SADD half new");
     Files.writeString(file, members("half", 1500) + members("other", 1500));
 
@@ -293,15 +298,15 @@ class PartialImportTest {
     Ending refused = importing(file, "--from-database 6 --to-database 12");
     commands.run("admin databases limit 12 none").ok();
     assertThat(refused.err()).contains("nothing was imported");
-    Ending other = importing(file, "--keep-existing --match other");
+    Ending other = importing(file, "--match other");
     assertThat(other.ok()).contains(" 1 written");
     assertThat(in(6, "SCARD half")).isEqualTo(":1001");
     assertThat(other.err()).contains("database 6, key half is incomplete");
 
-    Ending dry = importing(file, "--keep-existing --dry-run");
+    Ending dry = importing(file, "--dry-run");
     assertThat(dry.ok()).contains("1 new, 1 existing that would be kept");
     assertThat(dry.err()).contains("database 6, key half is incomplete");
-    assertThat(importing(file, "--keep-existing").ok()).contains(" 1 written, 1 kept");
+    assertThat(importing(file, "").ok()).contains(" 1 written, 1 kept");
     assertThat(in(6, "SCARD half")).isEqualTo(":1500");
     assertThat(directory.toFile().list()).containsExactly("lines");
   }
@@ -345,6 +350,7 @@ class PartialImportTest {
     in(11, "SET cached " + value);
     Path backup = saved("backup save");
     Path export = saved("export");
+    Path rdb = saved("export --format rdb");
     String into = "--from-database 10 --to-database 11";
     commands.run("admin databases limit 11 100KiB --policy allkeys-lru").ok();
     for (Ending refused :
@@ -353,8 +359,7 @@ class PartialImportTest {
             importing(backup, into + " --dry-run"),
             importing(export, into),
             commands.run("import - " + into, Files.readString(export)),
-            importing(
-                saved("export --format rdb"), into + " --state " + directory.resolve("state")))) {
+            importing(rdb, into + " --state " + directory.resolve("state")))) {
       assertThat(refused.exitCode()).isEqualTo(1);
       assertThat(refused.err()).contains("database 11 has about 40", "would cause eviction");
     }
@@ -378,8 +383,7 @@ class PartialImportTest {
     commands.run("admin databases limit 10 100KiB --policy noeviction").ok();
     assertThat(importing(backup, over + " --dry-run").ok()).contains("0 new, 2 existing");
     assertThat(importing(backup, over).ok()).contains(" 2 written");
-    assertThat(importing(export, over + " --match a").ok()).contains(" 1 written");
-    assertThat(importing(export, over).err()).as("merged elements").contains("40006 more");
+    assertThat(importing(export, over).ok()).contains(" 2 written");
     assertThat(importing(rdb, over + " --state " + directory.resolve("state")).out())
         .contains(" 2 keys written");
 

@@ -148,8 +148,10 @@ class RdbIT {
     send(raftwood, "HSET h f v", "XADD x 1-1 f v", "XGROUP CREATE x g 0 ENTRIESREAD 9");
     run(0, "kv", "hash", "set", "people", "ann", "1");
     run(0, "tree", "create", "oak");
-    assertThat(run(0, "export", "--format=rdb", dump))
-        .contains("2 keys", "tables (people) with 1 record; the trees; the versions");
+    assertThat(run(1, "export", "--format=rdb", dump))
+        .contains("2 keys", "tables (people) with 1 record", "the trees");
+    run(0, "kv", "hash", "del", "people", "ann");
+    run(0, "tree", "drop", "oak");
     for (String name : List.of(REDIS_7, REDIS_8, VALKEY)) {
       start(name);
       assertThat(send(redis, "DBSIZE")).containsExactly(":2");
@@ -187,6 +189,7 @@ class RdbIT {
     assertThat(send(raftwood, "DBSIZE", "XINFO GROUPS x").toString())
         .startsWith("[:1,")
         .contains("pending\r\n:1");
+    assertThat(importing(2, dump, "--from-database=17")).contains("give --to-database");
     importing(1, dump, "--from-database=17", "--to-database=2");
     assertThat(send(raftwood, "SELECT 2", "EXISTS far")).endsWith(":1");
   }

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code raftwood import redis://...} from Redis itself, into one node with two groups. */
 class RedisImportIT {
+  private static final String WRITTEN_TO = "Redis was written to during the import";
+
   private static ProcessCluster cluster;
   private static int targetPort;
 
@@ -123,7 +125,8 @@ class RedisImportIT {
         .contains("{\"key\":\"list\",\"why\":\"a value or element is too long\"}");
     assertThat(target("DBSIZE")).isEqualTo(":1");
     assertThat(from(relay.address() + "/3", 1)).contains("1 key written", "8 keys of database 0");
-    assertThat(from(relay.address() + "/99", 1)).contains("DB index is out of range");
+    assertThat(from(relay.address() + "/99", 1, "--to-database=1"))
+        .contains("DB index is out of range");
   }
 
   @Test
@@ -135,8 +138,9 @@ class RedisImportIT {
     assertThat(from(address, 0, "--to-database", "5", "--overwrite")).contains("2 keys written");
     assertThat(RedisContent.of(targetPort, 5)).isEqualTo(RedisContent.of(port, 3));
     assertThat(target("HGET h old")).endsWith("\n0");
-    assertThat(from(address, 0)).contains("1 key written, 1 kept");
-    assertThat(target("GET s")).endsWith("\nnew");
+    assertThat(from(address, 0)).contains("2 keys written");
+    assertThat(RedisContent.of(targetPort, 3)).isEqualTo(RedisContent.of(port, 3));
+    assertThat(target("EXISTS s")).isEqualTo(":0");
   }
 
   @Test
@@ -189,8 +193,29 @@ class RedisImportIT {
           fill("'SADD', 'grown', i");
           return calls;
         });
-    assertThat(assertAllArrives("2 keys written, 0 kept as they were, 2 gone"))
-        .contains("Redis was written to during the import");
+    assertThat(run(1)).contains("2 keys written, 0 kept as they were, 2 gone", WRITTEN_TO);
+    assertSameContent();
+  }
+
+  @Test
+  void aSaveNeitherHidesAWriteNorCountsAsOne() throws IOException {
+    source("SET k v", "XADD x * f v");
+    relay.at(
+        "SCAN",
+        time -> true,
+        calls -> {
+          source("SAVE");
+          return calls;
+        });
+    run(0);
+    relay.at(
+        "SCAN",
+        time -> true,
+        calls -> {
+          source("SET k later", "SAVE");
+          return calls;
+        });
+    assertThat(run(1)).contains(WRITTEN_TO);
   }
 
   @Test
@@ -205,7 +230,8 @@ class RedisImportIT {
     assertThat(run(1)).contains("1 key ('set'): the key changed each time");
     assertThat(target("DBSIZE")).isEqualTo(":0");
     relay.at("SSCAN", time -> time == 2, change);
-    assertAllArrives("1 key written");
+    assertThat(run(1)).contains("1 key written", WRITTEN_TO);
+    assertSameContent();
   }
 
   @Test
@@ -235,7 +261,8 @@ class RedisImportIT {
     }
     assertThat(target("SCARD set")).isNotIn(":0", ":2500");
     source("SPOP set 1000");
-    assertThat(assertAllArrives("2501 keys written, 0 kept")).contains("resuming after");
+    assertThat(run(1)).contains("2501 keys written, 0 kept", "resuming after", WRITTEN_TO);
+    assertSameContent();
   }
 
   @Test
@@ -352,7 +379,8 @@ class RedisImportIT {
         time -> time == 2,
         calls ->
             calls.replace(get, "EVAL 'redis.call(\"SET\", \"k\", \"new\") return \"new\"' 0\r\n"));
-    assertAllArrives("1 key written");
+    assertThat(run(1)).contains("1 key written", WRITTEN_TO);
+    assertSameContent();
     assertThat(target("PTTL k")).isEqualTo(":-1");
   }
 

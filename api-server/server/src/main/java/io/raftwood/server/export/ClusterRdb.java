@@ -66,7 +66,7 @@ public record ClusterRdb(
       }
       OutputStream out = reply.beginFile(length.orElseThrow(), views::keepOpen);
       try (RdbWriter writer = new RdbWriter(out, version, spoolDirectory)) {
-        String leftOut = write(views, groups, writer, () -> {});
+        List<String> leftOut = write(views, groups, writer, () -> {});
         LOG.info("SYNC: {} keys for {}; left out: {}", writer.keys(), version.servers(), leftOut);
         writer.warning().ifPresent(text -> LOG.warn("SYNC: {}", text));
       }
@@ -79,11 +79,18 @@ public record ClusterRdb(
     try (RdbWriter trial =
         new RdbWriter(OutputStream.nullOutputStream(), version, spoolDirectory)) {
       write(views, groups, trial, reply::keepAlive);
+      if (!trial.keysLeftOut().isEmpty()) {
+        // The client would take the file for all keys, and has no way to learn otherwise.
+        throw new SyncCommands.IncompleteFileException(
+            "it would lack "
+                + String.join("; ", trial.keysLeftOut())
+                + ": use raftwood export --format rdb");
+      }
       return trial.needsNewerVersion() ? OptionalLong.empty() : OptionalLong.of(trial.bytes());
     }
   }
 
-  private String write(
+  private List<String> write(
       ClusterViews views, List<ClusterViews.Open> groups, RdbWriter writer, Runnable afterPage) {
     for (ClusterViews.Open group : groups) {
       if (group.group().firstSlot() == 0) {

@@ -121,6 +121,11 @@ public final class RunningEndpoint implements AutoCloseable {
     server.store.passTime(millis);
   }
 
+  /** Sets a key in the store that Redis' commands use, which is another than that of records. */
+  public void setInRedis(String key) {
+    server.redis.call("SET", key, "v");
+  }
+
   /** The value of a key. */
   public Optional<Bytes> value(Bytes key) {
     return server.store.value(key);

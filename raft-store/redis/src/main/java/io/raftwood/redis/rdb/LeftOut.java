@@ -3,6 +3,7 @@ package io.raftwood.redis.rdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.syntax.Arguments;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -22,11 +23,12 @@ final class LeftOut {
   }
 
   /** Empty if there is none; {@code format} takes the names, the count and a plural's "s". */
-  String describe(String format) {
+  Optional<String> describe(String format) {
     String named = names.stream().limit(NAMED).collect(Collectors.joining(", "));
     return count == 0
-        ? ""
-        : format.formatted(
-            named + (names.size() > NAMED ? ", ..." : ""), count, count == 1 ? "" : "s");
+        ? Optional.empty()
+        : Optional.of(
+            format.formatted(
+                named + (names.size() > NAMED ? ", ..." : ""), count, count == 1 ? "" : "s"));
   }
 }

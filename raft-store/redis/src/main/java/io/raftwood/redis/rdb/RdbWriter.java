@@ -10,7 +10,11 @@ import io.raftwood.kv.redis.ObjectType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes an RDB file from the items of a backup, and counts what the format cannot hold. The same
@@ -136,18 +140,29 @@ public final class RdbWriter implements AutoCloseable {
    * @param trees whether the cluster has trees
    * @return what the file lacks, as its auxiliary field {@code raftwood-left-out} says too
    */
-  public String finish(boolean trees) {
+  public List<String> finish(boolean trees) {
     endObject();
-    String leftOut =
-        documents.describe("%2$d JSON document%3$s (%1$s) without --rdb-json; ")
-            + filters.describe("%2$d Bloom filter%3$s (%1$s); ")
-            + tables.describe("hustdb's tables (%s) with %d record%s; ")
-            + (trees ? "the trees; " : "")
+    List<String> leftOut = new ArrayList<>(keysLeftOut());
+    tables.describe("hustdb's tables (%s) with %d record%s").ifPresent(leftOut::add);
+    if (trees) {
+      leftOut.add("the trees");
+    }
+    String note =
+        leftOut.stream().map(what -> what + "; ").collect(Collectors.joining())
             + "the versions of keys";
-    out.u8(RdbCodes.AUX).string(Bytes.utf8("raftwood-left-out")).string(Bytes.utf8(leftOut));
+    out.u8(RdbCodes.AUX).string(Bytes.utf8("raftwood-left-out")).string(Bytes.utf8(note));
     out.u8(RdbCodes.END);
     out.little(checksum);
     return leftOut;
+  }
+
+  /** The Redis keys that the file lacks, by type. */
+  public List<String> keysLeftOut() {
+    return Stream.of(
+            documents.describe("%2$d JSON document%3$s (%1$s) without --rdb-json"),
+            filters.describe("%2$d Bloom filter%3$s (%1$s)"))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Says if some of the version's servers cannot read the finished file. */

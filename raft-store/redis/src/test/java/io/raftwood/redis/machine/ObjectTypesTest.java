@@ -69,10 +69,10 @@ class ObjectTypesTest {
     try (RdbWriter writer = new RdbWriter(file, RdbVersion.REDIS, spool)) {
       writer.includeJson();
       ObjectSample.backup(source).forEach(item -> writer.add(item, source.clockMillis()));
-      String leftOut = writer.finish(false);
+      List<String> leftOut = writer.finish(false);
       if (sample.type() == ObjectType.BLOOM) {
         // No Redis could read it.
-        assertThat(leftOut).startsWith("1 Bloom filter (k); ");
+        assertThat(leftOut).containsExactly("1 Bloom filter (k)");
         assertThat(writer.keys()).isZero();
         return;
       }

@@ -1,10 +1,8 @@
 package io.raftwood.cli.transfer.cluster;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.ResponseBody;
-import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.item.ImportItem;
@@ -50,8 +48,7 @@ public final class DatabaseRoom {
   }
 
   private Map<Integer, Database> ask() {
-    String body = session.send(ApiRequest.read("/admin/databases", Target.CLUSTER)).text();
-    DatabasesResponse listing = ResponseBody.read(body, DatabasesResponse.class);
+    DatabasesResponse listing = new DatabaseLimits(session).listing();
     Map<Integer, Database> limited =
         listing.databases().stream()
             .filter(database -> database.limit() > 0)

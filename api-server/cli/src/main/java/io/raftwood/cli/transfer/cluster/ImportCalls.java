@@ -57,12 +57,6 @@ public final class ImportCalls {
           new DatabaseItem(database, item.encode()).encode());
     }
 
-    Optional<ImportItem.Element> ofList() {
-      return read instanceof ImportItem.Element element && element.isOfList()
-          ? Optional.of(element)
-          : Optional.empty();
-    }
-
     /** That of its key or table. */
     long digest() {
       return read instanceof ImportItem.OfKey key
@@ -79,12 +73,14 @@ public final class ImportCalls {
     this.unstored = unstored;
   }
 
-  /** The line that names the key or table of {@code item} to people. */
-  public static String warning(ImportItem item) {
-    return "raftwood: not imported completely: "
-        + (item instanceof ImportItem.TableRecord record
-            ? "table " + PrintableBytes.escaped(record.item().id().table())
-            : item.label());
+  /** Names the key or table of {@code item}, which the cluster has refused, to people. */
+  static String gap(ImportItem item) {
+    return item instanceof ImportItem.TableRecord record
+        ? "table "
+            + PrintableBytes.escaped(record.item().id().table())
+            + ": it is of another kind here"
+        : item.label()
+            + ": a client has changed its type meanwhile, or its elements do not fit together";
   }
 
   /** Stores {@code items} by {@code rule}. */

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  */
 public final class ImportPosition {
   private static final String WITNESSES = "witnesses";
+  private static final String GAPS = "gaps";
   private static final int WITNESSES_MAX = 64;
 
   private final CommandSession session;
@@ -56,18 +57,18 @@ public final class ImportPosition {
     boolean same =
         ofImport.entrySet().stream()
             .allMatch(one -> one.getValue().equals(begun.getString(one.getKey())));
-    if (begun.isEmpty() || same && !witnesses(begun).isEmpty()) {
+    if (begun.isEmpty() || same && !texts(begun, WITNESSES).isEmpty()) {
       return begun;
     }
     beginAnew(
         same
-            ? "objects and expiring records, which cannot be verified"
+            ? "expiring keys, which cannot be verified"
             : "another cluster, source or import mode");
     return new JSONObject();
   }
 
-  private static List<String> witnesses(JSONObject begun) {
-    List<String> kept = begun.getList(WITNESSES, String.class);
+  private static List<String> texts(JSONObject begun, String name) {
+    List<String> kept = begun.getList(name, String.class);
     return kept == null ? List.of() : kept;
   }
 
@@ -82,7 +83,7 @@ public final class ImportPosition {
    * @param done describes the data that is skipped, for messages
    */
   public void goOn(JSONObject begun, String done) {
-    witnesses.addAll(witnesses(begun));
+    witnesses.addAll(texts(begun, WITNESSES));
     Optional<String> denied = ImportProbe.denied(session, witnesses);
     if (denied.isPresent()) {
       throw new CommandFailedException(
@@ -92,6 +93,7 @@ public final class ImportPosition {
               + " nothing was imported: delete that file to import from the beginning");
     }
     sink.count(ImportCounts.of(begun));
+    sink.gaps().addAll(texts(begun, GAPS));
     session.warn("raftwood: " + done + " already imported, according to " + file() + "; resuming");
   }
 
@@ -110,6 +112,7 @@ public final class ImportPosition {
     }
     position.putAll(ofImport);
     position.put(WITNESSES, witnesses);
+    position.put(GAPS, sink.gaps().list());
     sink.counts().keepIn(position);
     state.ifPresent(kept -> kept.save(position));
   }

@@ -2,23 +2,29 @@ package io.raftwood.cli.transfer.cluster;
 
 /** What an import does with data that the cluster has already. */
 public enum ImportRule {
-  NEWER("newer", "would get higher versions and missing elements"),
-  OVERWRITE("overwrite", "would be written over, except in trees"),
-  KEEP("keep", "would be kept"),
-  REPLACE("replace", "would be replaced");
+  /** Only for hustdb, whose two copies of a record may differ: the higher version wins. */
+  NEWER("newer"),
+  /** Only for hustdb: the copy that is read last wins. */
+  OVERWRITE("overwrite"),
+  KEEP("keep"),
+  REPLACE("replace");
 
   /** As {@code /admin/import} names it. */
   final String parameter;
 
-  /** What a dry run says of the keys that exist. */
-  public final String forecast;
-
-  ImportRule(String parameter, String forecast) {
+  ImportRule(String parameter) {
     this.parameter = parameter;
-    this.forecast = forecast;
   }
 
-  /** The rule for a source that is imported item by item. */
+  /**
+   * Nothing that exists is replaced without {@code --overwrite}, and with it a key is replaced
+   * whole.
+   */
+  public static ImportRule of(boolean overwrite) {
+    return overwrite ? REPLACE : KEEP;
+  }
+
+  /** The rule for hustdb. */
   public static ImportRule byItem(boolean overwrite) {
     return overwrite ? OVERWRITE : NEWER;
   }

@@ -2,6 +2,7 @@ package io.raftwood.cli.transfer.cluster;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.transfer.cluster.ImportCalls.Item;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.RecordId;
@@ -29,11 +30,12 @@ public final class ImportSink implements ImportItem.Sink {
   private final CommandSession session;
   private final ImportRule rule;
   private final ImportCalls calls;
-  private final KeptLists keptLists;
+  private final Gaps gaps = new Gaps();
   private final List<Item> items = new ArrayList<>();
   private final List<ImportItem.TreeEntry> entries = new ArrayList<>();
   private final List<Bytes> libraries = new ArrayList<>();
   private Optional<Supplier<ImportProbe>> witness = Optional.empty();
+  private Consumer<ImportItem> unstored = item -> gaps.add(ImportCalls.gap(item));
   private boolean continues;
   private long itemBytes;
   private long entryBytes;
@@ -43,22 +45,20 @@ public final class ImportSink implements ImportItem.Sink {
    * Sends by {@code rule}.
    *
    * @param redisAlone whether only Redis' clients have written the source
-   * @param unstored gets an item of each key or table with refused items
    */
-  public ImportSink(
-      CommandSession session,
-      TargetKeys target,
-      ImportRule rule,
-      boolean redisAlone,
-      Consumer<ImportItem> unstored) {
+  public ImportSink(CommandSession session, ImportRule rule, boolean redisAlone) {
     this.session = session;
     this.rule = rule;
-    this.calls = new ImportCalls(session, redisAlone, unstored);
-    this.keptLists = new KeptLists(target);
+    this.calls = new ImportCalls(session, redisAlone, item -> unstored.accept(item));
   }
 
-  /** Makes it a sink for keys that were found absent, or removed. It then counts only refusals. */
-  public ImportSink forNewKeys() {
+  /**
+   * Makes it a sink for keys that were found absent, or removed. It then counts only refusals.
+   *
+   * @param refused gets an item of each key with refused items, instead of {@link #gaps}
+   */
+  public ImportSink forNewKeys(Consumer<ImportItem> refused) {
+    unstored = refused;
     continues = true;
     return this;
   }
@@ -87,33 +87,20 @@ public final class ImportSink implements ImportItem.Sink {
   /** Adds all elements of an object, which then share a request. */
   public void object(List<ImportItem.Element> elements) {
     ImportItem.Element first = elements.get(0);
-    if (rule.isOfWholeKeys() && !first.isExpiredAt(Long.MAX_VALUE)) {
+    if (!first.isExpiredAt(Long.MAX_VALUE)) {
       offerWitness(first.name(), () -> ImportProbe.of(first));
     }
     add(encoded(elements));
   }
 
-  /** Whether the cluster has the list that {@code first} begins, and keeps it. */
-  public boolean keepsList(ImportItem.Element first) {
-    return rule == ImportRule.NEWER && keptLists.without(encoded(List.of(first))).isEmpty();
-  }
-
-  /** Begins an object at once, under a rule of whole keys, and leaves the outcome uncounted. */
+  /** Begins an object at once, and leaves the outcome uncounted. */
   public ImportCounts firstPiece(List<ImportItem.Element> elements) {
     return calls.put(rule, encoded(elements));
   }
 
-  /** Continues at once an object that the import has begun or found absent, and counts that. */
-  public ImportCounts piece(List<ImportItem.Element> elements) {
-    ImportCounts outcome = calls.continueKeys(rule == ImportRule.OVERWRITE, encoded(elements));
-    int size = elements.size();
-    if (outcome.refused() > 0) {
-      count(new ImportCounts(0, 0, 0, 0, size));
-    } else if (!rule.isOfWholeKeys()) {
-      boolean expired = outcome.written() + outcome.kept() == 0;
-      count(new ImportCounts(expired ? 0 : size, 0, 0, expired ? size : 0, 0));
-    }
-    return outcome;
+  /** Continues at once an object that the import has begun. */
+  public void piece(List<ImportItem.Element> elements) {
+    calls.continueKeys(/* overwrite= */ false, encoded(elements));
   }
 
   private static List<Item> encoded(List<ImportItem.Element> elements) {
@@ -153,6 +140,16 @@ public final class ImportSink implements ImportItem.Sink {
   }
 
   @Override
+  public void property(ImportItem.TreeProperty property) {
+    property
+        .gap()
+        .ifPresentOrElse(
+            gaps::add,
+            () ->
+                count(new TreeEntries(session).store(property, rule == ImportRule.REPLACE, gaps)));
+  }
+
+  @Override
   public void library(Bytes text) {
     libraries.add(text);
     if (libraries.stream().mapToLong(Bytes::length).sum() > Library.TOTAL_BYTES_MAX) {
@@ -161,21 +158,18 @@ public final class ImportSink implements ImportItem.Sink {
   }
 
   public void flush() {
-    boolean replace = rule == ImportRule.OVERWRITE || rule == ImportRule.REPLACE;
-    count(new LibraryImport(session).put(libraries, replace));
+    count(new LibraryImport(session).put(libraries, rule == ImportRule.REPLACE, gaps));
     libraries.clear();
     sendRecords();
     sendEntries();
   }
 
   private void sendRecords() {
-    List<Item> sent = rule == ImportRule.NEWER && !continues ? keptLists.without(items) : items;
-    count(new ImportCounts(0, 0, items.size() - sent.size(), 0, 0));
-    if (!sent.isEmpty()) {
+    if (!items.isEmpty()) {
       count(
           continues
-              ? calls.continueKeys(rule == ImportRule.OVERWRITE, sent)
-              : calls.put(rule, sent));
+              ? calls.continueKeys(rule == ImportRule.REPLACE, items)
+              : calls.put(rule, items));
     }
     items.clear();
     itemBytes = 0;
@@ -206,5 +200,10 @@ public final class ImportSink implements ImportItem.Sink {
 
   public ImportCounts counts() {
     return counts;
+  }
+
+  /** What the cluster has refused. */
+  public Gaps gaps() {
+    return gaps;
   }
 }

@@ -9,6 +9,7 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.raft.Family;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.machine.script.LibraryArchive;
@@ -18,23 +19,15 @@ import io.raftwood.server.response.ImportResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Brings libraries of functions into the cluster. One that cannot be brought is a warning, since
- * the keys are of use without it. Methods throw {@link CommandFailedException}.
- *
- * @param warn gets the text of each warning
+ * Brings libraries of functions into the cluster. One that cannot be brought does not stop the
+ * import, since the keys are of use without it. Methods throw {@link CommandFailedException}.
  */
-public record LibraryImport(CommandSession session, Consumer<String> warn) {
+public record LibraryImport(CommandSession session) {
   public static final String SELECTED =
       "functions are not imported: all databases share them, and this import selects keys";
-
-  /** Warns on standard error. */
-  public LibraryImport(CommandSession session) {
-    this(session, text -> session.warn("raftwood: warning: " + text));
-  }
 
   /** The name of the library, as far as {@code text} tells. */
   public static String name(Bytes text) {
@@ -45,7 +38,7 @@ public record LibraryImport(CommandSession session, Consumer<String> warn) {
     }
   }
 
-  /** The warning for the library with this {@code text}. */
+  /** The gap for the library with this {@code text}. */
   public static String leftOut(Bytes text, String why) {
     return PrintableBytes.escaped("the library " + name(text) + " is not imported: " + why);
   }
@@ -53,7 +46,7 @@ public record LibraryImport(CommandSession session, Consumer<String> warn) {
   /**
    * Stores the libraries with these {@code texts}; those that exist only to {@code replace} them.
    */
-  public ImportCounts put(List<Bytes> texts, boolean replace) {
+  public ImportCounts put(List<Bytes> texts, boolean replace, Gaps gaps) {
     ImportCounts counts = ImportCounts.NONE;
     List<Bytes> left = texts;
     // A function may have moved here from a library that is replaced later.
@@ -70,7 +63,7 @@ public record LibraryImport(CommandSession session, Consumer<String> warn) {
       }
       left = refused;
     }
-    left.forEach(text -> warn.accept(leftOut(text, reason(text))));
+    left.forEach(text -> gaps.add(leftOut(text, reason(text))));
     return counts;
   }
 

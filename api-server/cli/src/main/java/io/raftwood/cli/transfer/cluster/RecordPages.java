@@ -24,8 +24,10 @@ public final class RecordPages implements ClusterReader.GroupTask {
   private final TransferProgress pace;
   private final ObjLongConsumer<Bytes> items;
   private final Consumer<Bytes> libraries;
+  private final Optional<Consumer<Bytes>> treeItems;
   private final Set<Long> revisions = new HashSet<>();
   private Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
+  private Optional<Bytes> treeCursor = Optional.of(Bytes.EMPTY);
   private boolean begun;
   private boolean trees;
 
@@ -33,8 +35,10 @@ public final class RecordPages implements ClusterReader.GroupTask {
       String group,
       TransferProgress pace,
       ObjLongConsumer<Bytes> items,
-      Consumer<Bytes> libraries) {
+      Consumer<Bytes> libraries,
+      Optional<Consumer<Bytes>> treeItems) {
     this.libraries = libraries;
+    this.treeItems = treeItems;
     this.group = group;
     this.pace = pace;
     this.items = items;
@@ -58,9 +62,32 @@ public final class RecordPages implements ClusterReader.GroupTask {
       ObjLongConsumer<Bytes> items,
       Consumer<Bytes> libraries)
       throws IOException {
+    return readGroups(cluster, pace, items, libraries, Optional.empty());
+  }
+
+  /**
+   * The same, but after the records of each group it gives the items of its trees to {@code trees}.
+   */
+  public static void readWithTrees(
+      ClusterReader cluster,
+      TransferProgress pace,
+      ObjLongConsumer<Bytes> items,
+      Consumer<Bytes> libraries,
+      Consumer<Bytes> trees)
+      throws IOException {
+    readGroups(cluster, pace, items, libraries, Optional.of(trees));
+  }
+
+  private static boolean readGroups(
+      ClusterReader cluster,
+      TransferProgress pace,
+      ObjLongConsumer<Bytes> items,
+      Consumer<Bytes> libraries,
+      Optional<Consumer<Bytes>> treeItems)
+      throws IOException {
     boolean trees = false;
     for (ClusterSummary.Group group : cluster.cluster().groups()) {
-      RecordPages pages = new RecordPages(group.name(), pace, items, libraries);
+      RecordPages pages = new RecordPages(group.name(), pace, items, libraries, treeItems);
       cluster.read(group, pages);
       trees |= pages.trees;
     }
@@ -78,13 +105,21 @@ public final class RecordPages implements ClusterReader.GroupTask {
       begun = true;
     }
     long clockMillis = reader.view().getLongValue("clockMillis");
-    cursor.ifPresent(after -> reader.read(Family.KV.id(), after, page -> take(page, clockMillis)));
-    trees = reader.firstPage(Family.TREE.id()).items().stream().anyMatch(TreeItem::isTree);
+    Consumer<Bytes> records = item -> items.accept(item, clockMillis);
+    cursor.ifPresent(
+        after -> reader.read(Family.KV.id(), after, page -> cursor = take(page, records)));
+    if (treeItems.isEmpty()) {
+      trees = reader.firstPage(Family.TREE.id()).items().stream().anyMatch(TreeItem::isTree);
+    } else {
+      treeCursor.ifPresent(after ->
+          reader.read(Family.TREE.id(), after, page -> treeCursor = take(page, treeItems.get())));
+    }
   }
 
-  private void take(ArchivePage page, long clockMillis) {
-    page.items().forEach(item -> items.accept(item, clockMillis));
-    cursor = page.next();
+  /** Returns the cursor after the page. */
+  private Optional<Bytes> take(ArchivePage page, Consumer<Bytes> sink) {
+    page.items().forEach(sink);
     pace.passed(group, page.items().stream().mapToLong(Bytes::length).sum(), page.items().size());
+    return page.next();
   }
 }

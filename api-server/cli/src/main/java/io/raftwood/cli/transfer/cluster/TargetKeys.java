@@ -32,20 +32,11 @@ public final class TargetKeys {
 
   /** Those of {@code names} that exist in {@code database}. */
   public List<Bytes> present(int database, List<Bytes> names) {
-    return present(database, names, false);
-  }
 
-  /** Those of {@code names} that are lists. */
-  List<Bytes> lists(int database, List<Bytes> names) {
-    return present(database, names, true);
-  }
-
-  private List<Bytes> present(int database, List<Bytes> names, boolean lists) {
     List<Bytes> found = new ArrayList<>();
     ApiRequest request =
         ApiRequest.post("/admin/import/present", Target.CLUSTER, Retry.SEQUENTIAL)
-            .with("db", database)
-            .with("lists", String.valueOf(lists));
+            .with("db", database);
     inParts(
         names,
         body -> found.addAll(ArchivePage.decodeItems(session.send(request.withBody(body)).body())));

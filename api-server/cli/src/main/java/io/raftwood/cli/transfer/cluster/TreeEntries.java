@@ -9,14 +9,18 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.transfer.item.ImportItem.TreeEntry;
+import io.raftwood.cli.transfer.item.ImportItem.TreeProperty;
 import io.raftwood.json.JsonWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Stores the entries of trees. Methods throw {@link CommandFailedException}. */
+/** Stores the entries and properties of trees. Methods throw {@link CommandFailedException}. */
 record TreeEntries(CommandSession session) {
   /** Creates a tree, unless it exists. */
   void create(Bytes tree) {
@@ -62,5 +66,42 @@ record TreeEntries(CommandSession session) {
       }
     });
     new BatchCalls(session).ask(writes, JsonWriter::toString, results -> {});
+  }
+
+  /** Sets a property of a tree's root. One that exists keeps its value, unless {@code replace}. */
+  ImportCounts store(TreeProperty property, boolean replace, Gaps gaps) {
+    Optional<String> root =
+        data(ask(new JsonWriter().put("call", "dt/getroot").base64("tree_id64", property.tree())));
+    if (root.isEmpty()) {
+      gaps.add(property.label() + ": there is no such tree");
+      return ImportCounts.NONE;
+    }
+    Optional<String> old =
+        replace ? data(ask(call("dt/getmetaprop", root.get(), property))) : Optional.empty();
+    JsonWriter write =
+        call("dt/casmetaprop", root.get(), property).base64("value64", property.value());
+    old.ifPresent(value -> write.base64("old_value64", Bytes.utf8(value)));
+    return ImportProbe.isFound(ask(write))
+        ? new ImportCounts(1, old.isPresent() ? 1 : 0, 0, 0, 0)
+        : new ImportCounts(0, 0, 1, 0, 0);
+  }
+
+  private static JsonWriter call(String name, String node, TreeProperty property) {
+    return new JsonWriter()
+        .put("call", name)
+        .put("node_id", node)
+        .base64("prop_name64", property.name());
+  }
+
+  private JSONObject ask(JsonWriter call) {
+    Map<JsonWriter, JSONObject> results = new HashMap<>();
+    new BatchCalls(session).ask(List.of(call), JsonWriter::toString, results::putAll);
+    return results.get(call);
+  }
+
+  private static Optional<String> data(JSONObject result) {
+    return Optional.of(result)
+        .filter(ImportProbe::isFound)
+        .map(found -> found.getJSONObject("body").getString("data"));
   }
 }

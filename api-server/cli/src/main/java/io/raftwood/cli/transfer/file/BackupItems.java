@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The items of a backup. As in an export, a tree is its keys and values. */
+/** The items of a backup. As in an export, a tree is its keys, values and properties. */
 final class BackupItems implements ImportFile {
   private final VerifiedBackup backup;
   private final String digest;
@@ -53,6 +53,10 @@ final class BackupItems implements ImportFile {
   @Override
   public void read(long skipped, Visitor visitor) throws IOException {
     number = 0;
+    if (skipped == 0) {
+      // They are in the manifest, and so have no places of their own.
+      backup.limits().forEach(limit -> visitor.item(0, new ImportItem.SizeLimit(limit)));
+    }
     BiConsumer<Bytes, Function<Bytes, Optional<ImportItem>>> visit =
         (bytes, decoder) -> {
           number++;
@@ -95,6 +99,11 @@ final class BackupItems implements ImportFile {
     if (item instanceof TreeItem.Tree start && !start.whole()) {
       tree = start.id().name();
       return Optional.of(new ImportItem.TreeStart(tree));
+    }
+    if (item instanceof TreeItem.Property property) {
+      boolean ofRoot = ImportItem.TreeProperty.isRoot(property.node());
+      return Optional.of(
+          new ImportItem.TreeProperty(tree, ofRoot, property.name(), property.value()));
     }
     return item instanceof TreeItem.Entry entry
         ? Optional.of(new ImportItem.TreeEntry(tree, entry.key(), entry.value()))

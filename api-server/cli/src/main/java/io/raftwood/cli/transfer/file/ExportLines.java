@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer.file;
 import io.raftwood.bytes.Sha256;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
+import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.transfer.item.ExportedLine;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.source.ImportInput;
@@ -21,9 +22,11 @@ final class ExportLines implements ImportFile {
   private final ImportInput input;
   private final MessageDigest read = Sha256.newDigest();
   private TextLines lines;
+  private ExportOrder order;
 
   ExportLines(ImportInput input) {
     this.input = input;
+    this.order = new ExportOrder(input);
     this.lines = new TextLines(input.content(), input.name(), LINE_BYTES_MAX);
   }
 
@@ -52,15 +55,46 @@ final class ExportLines implements ImportFile {
     return digest().equals(digest);
   }
 
+  /** Reads the whole file, which must be repeatable, and refuses it unless it is in order. */
+  void check(TransferProgress pace) throws IOException {
+    pace.expect(input.size());
+    try {
+      read(0, Visitor.of(item -> {}, bytes -> pace.passed("checking", bytes, 1)));
+    } catch (InvalidLineException e) {
+      // The import stops at this line too, and says what it has done by then.
+    } finally {
+      pace.end();
+    }
+    rewind();
+  }
+
+  private void rewind() throws IOException {
+    lines = new TextLines(input.again(), input.name(), LINE_BYTES_MAX);
+    order = new ExportOrder(input);
+    read.reset();
+  }
+
   private void seek(long skipped) throws IOException {
     if (lines.lines() > skipped) {
-      lines = new TextLines(input.again(), input.name(), LINE_BYTES_MAX);
-      read.reset();
+      rewind();
     }
     Optional<String> line = Optional.of("");
     while (lines.lines() < skipped && line.isPresent()) {
       line = lines.next();
-      line.ifPresent(this::count);
+      line.ifPresent(this::skip);
+    }
+  }
+
+  private void skip(String line) {
+    count(line);
+    if (input.isRepeatable()) {
+      return;
+    }
+    try {
+      // A pipe has had no check, so the order of its remaining lines depends on this one.
+      parse(line);
+    } catch (InvalidLineException e) {
+      // No run has imported this line, as the digest will show.
     }
   }
 
@@ -78,6 +112,7 @@ final class ExportLines implements ImportFile {
       visitor.passed(lines.lines(), lines.bytes() - bytes);
       bytes = lines.bytes();
     }
+    order.end(lines.lines());
   }
 
   private Optional<String> next() {
@@ -90,7 +125,9 @@ final class ExportLines implements ImportFile {
 
   private Optional<ImportItem> parse(String text) {
     try {
-      return text.isBlank() ? Optional.empty() : ExportedLine.read(text);
+      Optional<ImportItem> item = text.isBlank() ? Optional.empty() : ExportedLine.read(text);
+      item.ifPresent(one -> order.next(lines.lines(), one));
+      return item;
     } catch (MalformedJsonException e) {
       throw new InvalidLineException(
           "line " + lines.lines() + " is not a valid export line: " + e.getMessage(), e);

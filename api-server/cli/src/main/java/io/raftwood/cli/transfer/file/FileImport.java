@@ -9,6 +9,7 @@ import io.raftwood.cli.transfer.cluster.ImportSink;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.source.ImportInput;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The pass over a backup or an export that writes, with its checkpoints. Methods throw {@link
@@ -23,6 +24,7 @@ final class FileImport implements ImportFile.Visitor {
   private final ItemWriter writer;
   private final TransferProgress pace;
   private final ImportPosition position;
+  private final ImportSelection selection;
 
   /** The number of places known to be imported. */
   private long done;
@@ -34,7 +36,9 @@ final class FileImport implements ImportFile.Visitor {
       ImportSink sink,
       ItemWriter writer,
       TransferProgress pace,
-      ImportPosition position) {
+      ImportPosition position,
+      ImportSelection selection) {
+    this.selection = selection;
     this.file = file;
     this.sink = sink;
     this.writer = writer;
@@ -51,6 +55,7 @@ final class FileImport implements ImportFile.Visitor {
     long count = begun.getLongValue(file.places());
     if (file.beginsWith(count, begun.getString("sha256"))) {
       position.goOn(begun, file.places() + " 1 to " + count + " are");
+      selection.goOn(begun);
       done = count;
       visited = count;
       return count;
@@ -73,8 +78,7 @@ final class FileImport implements ImportFile.Visitor {
       sending(visited, sink::flush);
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage() + "; " + outcomeSoFar());
     }
-    sending(visited, writer::endKey);
-    sending(visited, sink::flush);
+    sending(visited, writer::finish);
     position.done();
   }
 
@@ -91,9 +95,11 @@ final class FileImport implements ImportFile.Visitor {
   }
 
   private void stepIfDue() {
-    if (visited - done >= STEP && writer.settle()) {
+    if (visited - done >= STEP && writer.isBetweenKeys()) {
       sink.flush();
-      position.reached(JSONObject.of(file.places(), visited, "sha256", file.digest()));
+      JSONObject reached = JSONObject.of(file.places(), visited, "sha256", file.digest());
+      selection.keepIn(reached);
+      position.reached(reached);
       done = visited;
     }
   }
@@ -102,10 +108,10 @@ final class FileImport implements ImportFile.Visitor {
     if (visited == 0) {
       return "nothing was imported";
     }
-    long refused = sink.counts().refused();
+    List<String> gaps = sink.gaps().list();
     return "the lines before it were imported"
         + (writer.isBetweenKeys() ? "" : " up to their last key")
-        + (refused == 0 ? "" : ", except " + refused + " that were rejected")
+        + (gaps.isEmpty() ? "" : ", except (" + String.join("; ", gaps) + ")")
         + "; fix the line and run the import again";
   }
 

@@ -3,6 +3,8 @@ package io.raftwood.cli.transfer.file;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.transfer.item.ImportItem;
 import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * A backup or an export as a sequence of numbered places, each with one item or none. Methods throw
@@ -34,6 +36,21 @@ sealed interface ImportFile permits BackupItems, ExportLines {
 
     /** Ends the visit of a place, which has taken {@code bytes} of the file. */
     void passed(long number, long bytes);
+
+    /** One that needs no numbers. */
+    static Visitor of(Consumer<ImportItem> items, LongConsumer sizes) {
+      return new Visitor() {
+        @Override
+        public void item(long number, ImportItem item) {
+          items.accept(item);
+        }
+
+        @Override
+        public void passed(long number, long bytes) {
+          sizes.accept(bytes);
+        }
+      };
+    }
   }
 
   /** A line that no export would have. */

@@ -43,13 +43,13 @@ final class ImportSurvey {
     private final String label;
     private final ImportProbe probe;
     private final boolean unfinished;
-    private final boolean string;
+
     private long bytes;
     private boolean live;
 
     Key(ImportItem first, boolean unfinished) {
       this.unfinished = unfinished;
-      string = first instanceof ImportItem.StringKey;
+
       label = first.label();
       probe = ImportProbe.of(first);
     }
@@ -70,13 +70,17 @@ final class ImportSurvey {
   }
 
   void add(ImportItem item) {
-    if (item instanceof ImportItem.TreeStart) {
-      return;
-    }
+
     if (item instanceof ImportItem.LibraryText library) {
       addLibrary(LibraryImport.name(library.text()));
-      return;
+    } else if (item instanceof ImportItem.OfKey
+        || item instanceof ImportItem.TableRecord
+        || item instanceof ImportItem.TreeEntry) {
+      addKey(item);
     }
+  }
+
+  private void addKey(ImportItem item) {
     boolean first = previous.filter(item::continues).isEmpty();
     if (first) {
       if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
@@ -128,12 +132,12 @@ final class ImportSurvey {
     batchBytes = 0;
   }
 
-  /** An export's elements are merged into their object, and may all be new to it. */
   private void measureReplaced(List<Key> present) {
     Map<Integer, List<Bytes>> names = new TreeMap<>();
     for (Key key : present) {
-      boolean whole = key.string ? rule != ImportRule.KEEP : rule == ImportRule.REPLACE;
-      if (key.probe instanceof ImportProbe.OfKey name && (whole || key.unfinished)) {
+
+      if (key.probe instanceof ImportProbe.OfKey name
+          && (rule == ImportRule.REPLACE || key.unfinished)) {
         names.computeIfAbsent(name.database(), database -> new ArrayList<>()).add(name.name());
       }
     }
@@ -149,8 +153,8 @@ final class ImportSurvey {
     return absent
         + " new, "
         + existing
-        + " existing that "
-        + rule.forecast
+        + " existing that would be "
+        + (rule == ImportRule.KEEP ? "kept" : "replaced")
         + ", "
         + expired
         + " expired";

@@ -13,8 +13,9 @@ import java.util.Optional;
 
 /**
  * Gives the selected items of a file to a sink. It holds an object back until its last element, so
- * that one command stores it. A larger object goes in pieces. If the next run would keep a part of
- * it, it is noted on disk meanwhile. Methods throw {@link CommandFailedException}. Not thread-safe.
+ * that one command stores it. A larger object goes in pieces. Since the next run would keep a part
+ * of it, it is noted on disk meanwhile. Methods throw {@link CommandFailedException}. Not
+ * thread-safe.
  */
 final class ItemWriter {
   private static final int PIECE_BYTES = 1 << 20;
@@ -23,6 +24,7 @@ final class ItemWriter {
   private final ImportSelection selection;
   private final TargetKeys target;
   private final UnfinishedKeys unfinished;
+  private final LimitImport limits;
   private final List<ImportItem.Element> piece = new ArrayList<>();
   private long pieceBytes;
 
@@ -36,13 +38,16 @@ final class ItemWriter {
     /** There were none, or they had expired. */
     UNDECIDED,
     BEGUN,
-    /** They were added to an object that exists. */
-    MERGED,
     SKIPPED
   }
 
   ItemWriter(
-      ImportSink sink, ImportSelection selection, TargetKeys target, UnfinishedKeys unfinished) {
+      ImportSink sink,
+      ImportSelection selection,
+      TargetKeys target,
+      UnfinishedKeys unfinished,
+      LimitImport limits) {
+    this.limits = limits;
     this.sink = sink;
     this.selection = selection;
     this.target = target;
@@ -51,20 +56,6 @@ final class ItemWriter {
 
   boolean isBetweenKeys() {
     return open.isEmpty();
-  }
-
-  /**
-   * Gives the sink all items so far, if a later run could go on from here; returns whether it has.
-   * Within a key that is so only if its rest can be merged, which that of a list cannot.
-   */
-  boolean settle() {
-    if (open.isPresent()
-        && stage != Stage.UNDECIDED
-        && !sink.rule().isOfWholeKeys()
-        && piece.stream().noneMatch(ImportItem.Element::isOfList)) {
-      sendPiece();
-    }
-    return piece.isEmpty();
   }
 
   /** Takes the file's next item. If that ends an object, {@code betweenKeys} runs before it. */
@@ -81,12 +72,15 @@ final class ItemWriter {
       claim(key);
     }
     if (selected.get() instanceof ImportItem.Element element) {
-      if (piece.size() == RestoreCommand.KEY_ITEMS_MAX || pieceBytes >= PIECE_BYTES) {
+      if (piece.size() == RestoreCommand.KEY_ITEMS_MAX
+          || pieceBytes + element.bytes() > PIECE_BYTES) {
         sendPiece();
       }
       open = Optional.of(read);
       piece.add(element);
       pieceBytes += element.name().length() + element.bytes();
+    } else if (selected.get() instanceof ImportItem.SizeLimit size) {
+      limits.offer(size.limit());
     } else {
       selected.get().giveTo(sink);
     }
@@ -100,8 +94,15 @@ final class ItemWriter {
     }
   }
 
+  /** Completes the import, after the last item. */
+  void finish() {
+    endKey();
+    sink.flush();
+    limits.finish(selection::fills, sink.gaps());
+  }
+
   /** Completes the open object, if there is one. */
-  void endKey() {
+  private void endKey() {
     if (open.isEmpty()) {
       return;
     }
@@ -132,34 +133,17 @@ final class ItemWriter {
     if (stage == Stage.UNDECIDED) {
       sink.flush();
       claim(elements.get(0));
-      stage = sink.rule().isOfWholeKeys() ? beginWhole(elements) : beginMerging(elements);
+      stage = begin(elements);
     } else if (stage == Stage.BEGUN) {
       sink.piece(elements);
-    } else if (stage == Stage.MERGED) {
-      sink.object(elements);
     }
-  }
-
-  private Stage beginMerging(List<ImportItem.Element> elements) {
-    ImportItem.Element first = elements.get(0);
-    if (first.isOfList() ? !first.beginsList() || sink.keepsList(first) : exists(first)) {
-      sink.object(elements);
-      return Stage.MERGED;
-    }
-    if (!first.isOfList() || sink.rule() == ImportRule.OVERWRITE) {
-      sink.piece(elements);
-      return Stage.BEGUN;
-    }
-    return unfinished.begin(first, () -> sink.piece(elements)).refused() > 0
-        ? Stage.SKIPPED
-        : Stage.BEGUN;
   }
 
   private boolean exists(ImportItem.OfKey key) {
     return !target.present(key.database(), List.of(key.name())).isEmpty();
   }
 
-  private Stage beginWhole(List<ImportItem.Element> elements) {
+  private Stage begin(List<ImportItem.Element> elements) {
     ImportItem.Element first = elements.get(0);
     // A key that is to be kept must never be noted: the next run would remove it.
     if (sink.rule() == ImportRule.KEEP && exists(first)) {

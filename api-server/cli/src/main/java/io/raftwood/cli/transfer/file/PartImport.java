@@ -6,9 +6,8 @@ import io.raftwood.cli.backup.VerifiedBackup;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
-import io.raftwood.cli.transfer.cluster.ImportCalls;
-import io.raftwood.cli.transfer.cluster.ImportCounts;
 import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
@@ -86,17 +85,27 @@ public final class PartImport {
               pace.end();
               out.println("exists: " + label);
             });
-    scan(file, 0, pace, survey::add);
+    Gaps gaps = new Gaps();
+    scan(
+        file,
+        0,
+        pace,
+        item -> {
+          survey.add(item);
+          if (item instanceof ImportItem.TreeProperty property) {
+            property.gap().ifPresent(gaps::add);
+          }
+        });
     survey.flush();
-    warnOfMissing();
+    addMissing(gaps);
     out.println("dry run: " + survey.summary());
     out.flush();
     requireRoom(survey);
-    backup.ifPresent(VerifiedBackup::requireAllSlots);
+    gaps.requireNone("would not be imported");
   }
 
-  /** Imports, and gives the counts to {@code report}. */
-  public void run(TransferProgress pace, Consumer<ImportCounts> report) throws IOException {
+  /** Imports, and gives the sink with the outcome to {@code report}. */
+  public void run(TransferProgress pace, Consumer<ImportSink> report) throws IOException {
     if (state.isEmpty()) {
       run(state, pace, report);
       return;
@@ -116,26 +125,19 @@ public final class PartImport {
     }
   }
 
-  private void run(Optional<Path> checkpoint, TransferProgress pace, Consumer<ImportCounts> report)
+  private void run(Optional<Path> checkpoint, TransferProgress pace, Consumer<ImportSink> report)
       throws IOException {
     ImportFile file = open(true);
     ImportSink sink =
-        new ImportSink(
-            session,
-            target,
-            rule,
-            file.isRedisAlone() || selection.isRedisAlone(),
-            what -> {
-              pace.end();
-              session.warn(ImportCalls.warning(what));
-            });
+        new ImportSink(session, rule, file.isRedisAlone() || selection.isRedisAlone());
     FileImport writes =
         new FileImport(
             file,
             sink,
-            new ItemWriter(sink, selection, target, unfinished),
+            new ItemWriter(sink, selection, target, unfinished, new LimitImport(session, home())),
             pace,
-            new ImportPosition(session, sink, checkpoint, selection.identity()));
+            new ImportPosition(session, sink, checkpoint, selection.identity()),
+            selection);
     long skipped = writes.resume(input);
     if (room.hasLimits()) {
       ImportSurvey survey = new ImportSurvey(session, rule, room, unfinished, label -> {});
@@ -157,11 +159,8 @@ public final class PartImport {
       writes.run();
     }
     pace.end();
-    if (skipped == 0) {
-      warnOfMissing();
-    }
-    report.accept(sink.counts());
-    backup.ifPresent(VerifiedBackup::requireAllSlots);
+    addMissing(sink.gaps());
+    report.accept(sink);
   }
 
   private ImportFile open(boolean writes) throws IOException {
@@ -170,7 +169,11 @@ public final class PartImport {
       if (writes && room.hasLimits() && !input.isRepeatable()) {
         input.seekable(home().getParent());
       }
-      return new ExportLines(input);
+      ExportLines lines = new ExportLines(input);
+      if (writes && input.isRepeatable()) {
+        lines.check(checks.get());
+      }
+      return lines;
     }
     TransferProgress pace = checks.get();
     try {
@@ -189,17 +192,9 @@ public final class PartImport {
     try {
       file.read(
           skipped,
-          new ImportFile.Visitor() {
-            @Override
-            public void item(long number, ImportItem item) {
-              selection.select(item).ifPresent(selected);
-            }
-
-            @Override
-            public void passed(long number, long bytes) {
-              pace.passed("counting", bytes, 1);
-            }
-          });
+          ImportFile.Visitor.of(
+              item -> selection.select(item).ifPresent(selected),
+              bytes -> pace.passed("counting", bytes, 1)));
     } catch (ImportFile.InvalidLineException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage() + "; nothing was imported");
     } finally {
@@ -216,9 +211,12 @@ public final class PartImport {
     }
   }
 
-  private void warnOfMissing() {
+  private void addMissing(Gaps gaps) {
     selection
-        .missing()
-        .forEach(what -> session.warn("raftwood: warning: " + input.name() + " has no " + what));
+        .unmatchedPattern()
+        .ifPresent(
+            glob -> session.warn("raftwood: " + input.name() + " has no key that matches " + glob));
+    selection.missing().forEach(what -> gaps.add(input.name() + " has no " + what));
+    backup.flatMap(VerifiedBackup::missingSlots).ifPresent(gaps::add);
   }
 }

@@ -1,7 +1,6 @@
 package io.raftwood.cli.transfer.file;
 
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.source.SourceOptions;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -20,9 +19,8 @@ public final class PartOptions {
       description = "Import this tree of a backup or an export. Repeatable.")
   private List<String> trees = List.of();
 
-  @Option(
-      names = "--keep-existing",
-      description = "Keep existing keys whole, whatever the versions in an export.")
+  /** It names the default, and stays for the scripts that give it. */
+  @Option(names = "--keep-existing", hidden = true)
   private boolean keepExisting;
 
   @Option(
@@ -44,13 +42,6 @@ public final class PartOptions {
 
   public ImportSelection selection(SourceOptions from) {
     return new ImportSelection(from.selectedDatabases(), from.pattern(), tables, trees);
-  }
-
-  public ImportRule rule(boolean backup, boolean overwrite) {
-    if (backup || keepExisting) {
-      return overwrite ? ImportRule.REPLACE : ImportRule.KEEP;
-    }
-    return ImportRule.byItem(overwrite);
   }
 
   public boolean isDryRun() {

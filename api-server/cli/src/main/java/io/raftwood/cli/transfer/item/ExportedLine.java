@@ -3,6 +3,7 @@ package io.raftwood.cli.transfer.item;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
+import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;
@@ -11,11 +12,14 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.object.Documents;
+import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.kv.redis.EvictionPolicy;
 import io.raftwood.kv.redis.ListIndex;
 import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.redis.script.Script;
+import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeLimits;
 import java.math.BigDecimal;
 import java.util.Base64;
@@ -34,39 +38,43 @@ public final class ExportedLine {
 
   /** The members allowed in a line of each kind. */
   private static final Map<String, Set<String>> MEMBERS =
-      Map.of(
-          ItemLines.KEY,
-              Set.of("key", "version", "revision", "expires", "value", ItemLines.DATABASE),
-          ItemLines.FIELD, Set.of("table", "field", "version", "revision", "expires", "value"),
-          ItemLines.MEMBER, Set.of("table", "member", "version", "revision", "expires"),
-          ItemLines.SCORED, Set.of("table", "member", "version", "revision", "expires", "score"),
-          ItemLines.TREE,
-              Set.of(
-                  "tree",
-                  "root",
-                  "leafMax",
-                  "innerMax",
-                  "revision",
-                  "entries",
-                  "height",
-                  "nodes",
-                  "nextNode"),
-          ItemLines.ENTRY, Set.of("tree", "key", "version", "value"),
-          ItemLines.LIBRARY, Set.of("code"),
-          ElementLines.ELEMENT,
-              Set.of(
-                  "type",
-                  "key",
-                  "element",
-                  "index",
-                  "revision",
-                  "expires",
-                  ElementLines.FIELD_EXPIRES,
-                  "value",
-                  "score",
-                  ItemLines.DATABASE));
+      Map.ofEntries(
+          members(ItemLines.EXPORT, "part"),
+          members(ItemLines.LIMIT, "bytes", "policy", ItemLines.DATABASE),
+          members(
+              ItemLines.KEY, "key", "version", "revision", "expires", "value", ItemLines.DATABASE),
+          members(ItemLines.FIELD, "table", "field", "version", "revision", "expires", "value"),
+          members(ItemLines.MEMBER, "table", "member", "version", "revision", "expires"),
+          members(ItemLines.SCORED, "table", "member", "version", "revision", "expires", "score"),
+          members(
+              ItemLines.TREE,
+              "tree",
+              "root",
+              "leafMax",
+              "innerMax",
+              "revision",
+              "entries",
+              "height",
+              "nodes",
+              "nextNode"),
+          members(ItemLines.ENTRY, "tree", "key", "version", "value"),
+          members(ItemLines.PROPERTY, "tree", "node", "name", "value"),
+          members(ItemLines.LIBRARY, "code"),
+          members(
+              ElementLines.ELEMENT,
+              "type",
+              "key",
+              "element",
+              "index",
+              "revision",
+              "expires",
+              ElementLines.FIELD_EXPIRES,
+              "value",
+              "score",
+              ItemLines.DATABASE));
 
-  private static final Set<String> PASSED_OVER = Set.of("leaf", "inner", "property");
+  /** An import builds the nodes of a tree anew, from its entries. */
+  private static final Set<String> PASSED_OVER = Set.of("leaf", "inner");
 
   private final String kind;
   private final Map<String, JsonMember> members;
@@ -74,6 +82,10 @@ public final class ExportedLine {
   private ExportedLine(String kind, Map<String, JsonMember> members) {
     this.kind = kind;
     this.members = members;
+  }
+
+  private static Map.Entry<String, Set<String>> members(String kind, String... names) {
+    return Map.entry(kind, Set.of(names));
   }
 
   /** Parses a line into its item, if it has one that is imported. */
@@ -96,27 +108,58 @@ public final class ExportedLine {
   }
 
   private Optional<ImportItem> brought() {
-    if (PASSED_OVER.contains(kind)) {
-      // An import rebuilds the structure from the entries, so the old nodes' properties are moot.
-      return Optional.empty();
+    return PASSED_OVER.contains(kind) ? Optional.empty() : Optional.of(item());
+  }
+
+  private ImportItem item() {
+    return switch (kind) {
+      case ItemLines.EXPORT -> boundary();
+      case ItemLines.LIMIT -> limit();
+      case ItemLines.TREE -> new ImportItem.TreeStart(tree());
+      case ItemLines.ENTRY ->
+          new ImportItem.TreeEntry(
+              tree(),
+              text("key", 1, TreeLimits.KEY_BYTES_MAX),
+              text("value", 0, TreeLimits.VALUE_BYTES_MAX));
+      case ItemLines.PROPERTY -> property();
+      case ItemLines.LIBRARY -> new ImportItem.LibraryText(bytes("code", 1, Script.MAX_BYTES));
+      default ->
+          kind.equals(ElementLines.ELEMENT) || StreamLines.MEMBERS.containsKey(kind)
+              ? new ImportItem.Element(database(), element())
+              : ImportItem.of(database(), record());
+    };
+  }
+
+  private ImportItem boundary() {
+    String part = said("part").orElse("");
+    if (!part.equals("begin") && !part.equals("end")) {
+      throw new MalformedJsonException("part is not begin or end");
     }
-    if (kind.equals(ItemLines.TREE)) {
-      return Optional.of(new ImportItem.TreeStart(tree()));
+    return new ImportItem.Boundary(part.equals("begin"));
+  }
+
+  private ImportItem limit() {
+    long bytes = whole("bytes", 1, DatabaseLimit.BYTES_MAX).orElseThrow(() -> missing("bytes"));
+    EvictionPolicy policy =
+        said("policy").flatMap(EvictionPolicy::of).orElseThrow(() -> missing("known policy"));
+    return new ImportItem.SizeLimit(new DatabaseLimits.Limit(database(), bytes, policy.token()));
+  }
+
+  private ImportItem property() {
+    Optional<NodeId> node =
+        said("node")
+            .map(id ->
+                NodeId.parse(id)
+                    .orElseThrow(() -> new MalformedJsonException("node is not the ID of a node")));
+    Bytes name = text("name", 1, TreeLimits.PROPERTY_NAME_BYTES_MAX);
+    if (TreeLimits.isSystemProperty(name)) {
+      throw new MalformedJsonException("a property that begins with sys. is read-only");
     }
-    if (kind.equals(ItemLines.ENTRY)) {
-      Bytes tree = tree();
-      Bytes key = text("key", 1, TreeLimits.KEY_BYTES_MAX);
-      Bytes value = text("value", 0, TreeLimits.VALUE_BYTES_MAX);
-      return Optional.of(new ImportItem.TreeEntry(tree, key, value));
-    }
-    if (kind.equals(ItemLines.LIBRARY)) {
-      return Optional.of(new ImportItem.LibraryText(bytes("code", 1, Script.MAX_BYTES)));
-    }
-    int database = database();
-    if (kind.equals(ElementLines.ELEMENT) || StreamLines.MEMBERS.containsKey(kind)) {
-      return Optional.of(new ImportItem.Element(database, element()));
-    }
-    return Optional.of(ImportItem.of(database, record()));
+    return new ImportItem.TreeProperty(
+        tree(),
+        node.map(ImportItem.TreeProperty::isRoot).orElse(true),
+        name,
+        text("value", 0, TreeLimits.PROPERTY_VALUE_BYTES_MAX));
   }
 
   /** Rejects unknown members, which may be misspelled ones. */

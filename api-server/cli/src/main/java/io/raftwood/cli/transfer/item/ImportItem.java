@@ -2,15 +2,18 @@ package io.raftwood.cli.transfer.item;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
+import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.ElementItem;
-import io.raftwood.kv.redis.ListIndex;
-import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.structure.TreeCatalog;
+import java.util.Optional;
 
 /** What a line of an export, or an item of a backup, adds to a cluster. */
 public sealed interface ImportItem {
-  void giveTo(Sink sink);
+  /** Adds it to the data; that does nothing for an item that is about other items. */
+  default void giveTo(Sink sink) {}
 
   /** Its key, record or tree, for people. */
   String label();
@@ -33,6 +36,8 @@ public sealed interface ImportItem {
     void tree(Bytes name);
 
     void entry(TreeEntry entry);
+
+    void property(TreeProperty property);
 
     void library(Bytes text);
   }
@@ -99,14 +104,6 @@ public sealed interface ImportItem {
       return new Element(otherDatabase, item);
     }
 
-    public boolean isOfList() {
-      return item.type() == ObjectType.LIST;
-    }
-
-    public boolean beginsList() {
-      return isOfList() && ListIndex.index(item.element()) == 0;
-    }
-
     @Override
     public boolean continues(ImportItem previous) {
       return previous instanceof Element other
@@ -161,6 +158,22 @@ public sealed interface ImportItem {
     }
   }
 
+  /** The first or the last line of an export. */
+  record Boundary(boolean begins) implements ImportItem {
+    @Override
+    public String label() {
+      return begins ? ItemLines.BEGIN : ItemLines.END;
+    }
+  }
+
+  /** The limit of a database. It comes before the keys. */
+  record SizeLimit(DatabaseLimits.Limit limit) implements ImportItem {
+    @Override
+    public String label() {
+      return limit.label();
+    }
+  }
+
   /** A part of a tree. */
   sealed interface OfTree extends ImportItem {
     Bytes tree();
@@ -189,6 +202,32 @@ public sealed interface ImportItem {
     @Override
     public void giveTo(Sink sink) {
       sink.entry(this);
+    }
+  }
+
+  /** A property of a tree's root, or of another of its nodes. */
+  record TreeProperty(Bytes tree, boolean ofRoot, Bytes name, Bytes value) implements OfTree {
+    public static boolean isRoot(NodeId node) {
+      return node.equals(TreeCatalog.rootOf(node.tree()));
+    }
+
+    @Override
+    public String label() {
+      return OfTree.super.label() + ", property " + PrintableBytes.escaped(name);
+    }
+
+    /** Why it cannot be imported, if so. */
+    public Optional<String> gap() {
+      return ofRoot
+          ? Optional.empty()
+          : Optional.of(
+              label()
+                  + " of nodes below the root: an imported tree has other nodes; only 'backup restore' keeps them");
+    }
+
+    @Override
+    public void giveTo(Sink sink) {
+      sink.property(this);
     }
   }
 }

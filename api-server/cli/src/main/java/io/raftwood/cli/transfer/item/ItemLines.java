@@ -2,6 +2,7 @@ package io.raftwood.cli.transfer.item;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
@@ -10,9 +11,7 @@ import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.structure.TreeItem;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +19,21 @@ import java.util.Optional;
  * their name says so: {@code "value":"hello"}, but {@code "valueBase64":"/wA="}. Not thread-safe.
  */
 public final class ItemLines {
+  /** The first line of an export. */
+  public static final String BEGIN = "{\"kind\":\"export\",\"part\":\"begin\"}";
+
+  /** The last line, by which an import knows that the file is not cut short. */
+  public static final String END = "{\"kind\":\"export\",\"part\":\"end\"}";
+
+  /** {@code kind} of those two. */
+  static final String EXPORT = "export";
+
+  /** {@code kind} of a database's limit. */
+  static final String LIMIT = "limit";
+
+  /** {@code kind} of a tree node's property. */
+  static final String PROPERTY = "property";
+
   /** {@code kind} of a key. */
   static final String KEY = "key";
 
@@ -45,22 +59,21 @@ public final class ItemLines {
   public static final String DATABASE = "db";
 
   private final boolean structure;
-  private final Map<Long, Bytes> names = new HashMap<>();
 
-  /** With {@code structure}, tree nodes and their properties are exported too. */
+  /** The name of the tree whose items are being exported. */
+  private Bytes treeName = Bytes.EMPTY;
+
+  /** With {@code structure}, tree nodes are exported too. */
   public ItemLines(boolean structure) {
     this.structure = structure;
   }
 
-  /** Sets the current tree's number and name, also when an export resumes. */
-  public void named(long tree, Bytes name) {
-    names.clear();
-    names.put(tree, name);
-  }
-
-  /** The number and name of the tree that is being exported, if any. */
-  public Optional<Map.Entry<Long, Bytes>> tree() {
-    return names.entrySet().stream().findFirst();
+  /** The line of a database's limit. */
+  public static String ofLimit(DatabaseLimits.Limit limit) {
+    return begin(LIMIT, limit.database())
+        .put("bytes", limit.bytes())
+        .put("policy", limit.policy())
+        .toString();
   }
 
   /** The line of an encoded record or element, of any database. */
@@ -123,13 +136,17 @@ public final class ItemLines {
   /** The line of a tree item; empty if the item is not exported. */
   public Optional<String> of(TreeItem item) {
     if (item instanceof TreeItem.Tree tree) {
-      named(tree.root().tree(), tree.id().name());
+      treeName = tree.id().name();
       return tree.whole() ? Optional.empty() : Optional.of(line(tree));
     }
     if (item instanceof TreeItem.Entry entry) {
-      JsonWriter line = start(ENTRY, entry.tree()).put("key", entry.key());
+      JsonWriter line = start(ENTRY).put("key", entry.key());
       return Optional.of(
           line.put("version", entry.version()).put("value", entry.value()).toString());
+    }
+    if (item instanceof TreeItem.Property property) {
+      JsonWriter line = start(PROPERTY, property.node()).put("name", property.name());
+      return Optional.of(line.put("value", property.value()).toString());
     }
     return structure ? ofStructure(item).map(JsonWriter::toString) : Optional.empty();
   }
@@ -145,10 +162,7 @@ public final class ItemLines {
       return Optional.of(
           start("inner", inner.node()).put("level", inner.level()).put("children", children));
     }
-    if (item instanceof TreeItem.Property property) {
-      JsonWriter line = start("property", property.node());
-      return Optional.of(line.put("name", property.name()).put("value", property.value()));
-    }
+
     return Optional.empty();
   }
 
@@ -159,7 +173,7 @@ public final class ItemLines {
   }
 
   private String line(TreeItem.Tree tree) {
-    JsonWriter line = start(TREE, tree.root().tree()).put("root", tree.root().toString());
+    JsonWriter line = start(TREE).put("root", tree.root().toString());
     line.put("leafMax", tree.fanout().leafMax()).put("innerMax", tree.fanout().innerMax());
     line.put("revision", tree.created()).put("entries", tree.counters().entries());
     if (structure) {
@@ -170,10 +184,10 @@ public final class ItemLines {
   }
 
   private JsonWriter start(String kind, NodeId node) {
-    return start(kind, node.tree()).put("node", node.toString());
+    return start(kind).put("node", node.toString());
   }
 
-  private JsonWriter start(String kind, long tree) {
-    return new JsonWriter().put("kind", kind).put("tree", names.getOrDefault(tree, Bytes.EMPTY));
+  private JsonWriter start(String kind) {
+    return new JsonWriter().put("kind", kind).put("tree", treeName);
   }
 }

@@ -30,13 +30,8 @@ public final class KeyWrites extends KeyDestination {
         overwrite ? "overwrite" : "keep",
         "The import is not complete. Run it again to resume.");
     this.sink =
-        new ImportSink(
-                session,
-                target,
-                ImportRule.byItem(overwrite),
-                /* redisAlone= */ true,
-                this::leaveOut)
-            .forNewKeys();
+        new ImportSink(session, ImportRule.of(overwrite), /* redisAlone= */ true)
+            .forNewKeys(this::leaveOut);
     this.room = new DatabaseRoom(session, target);
     this.guarded = room.guard(sink);
     this.overwrite = overwrite;

@@ -44,6 +44,7 @@ public final class RedisImport {
   private final String pattern;
   private final boolean evictionAllowed;
   private final RedisInfo before;
+  private final WriteCount writesBefore;
   private final RedisHeadroom headroom;
   private final RedisReads reads;
   private final KeyDestination destination;
@@ -67,6 +68,7 @@ public final class RedisImport {
     this.pattern = from.pattern();
     this.evictionAllowed = from.allowsEviction();
     this.before = new RedisInfo(source);
+    this.writesBefore = WriteCount.ask(source, before);
     this.headroom = new RedisHeadroom(source, before, evictionAllowed);
     this.reads = new RedisReads(source, headroom, position);
     this.destination = destination;
@@ -78,19 +80,26 @@ public final class RedisImport {
       // Otherwise a replica redirects reads to its master.
       source.ask("READONLY");
     }
-    if (before.hasOtherTime()) {
-      session.warn("raftwood: warning: " + RedisInfo.OTHER_TIME);
+    copyAll();
+    RedisInfo after;
+    WriteCount writes;
+    try {
+      after = new RedisInfo(source);
+      writes = WriteCount.ask(source, after);
+    } catch (CommandFailedException e) {
+      throw destination.incomplete(e);
     }
-    RedisInfo after = copyAll();
     position.end();
-    if (position.sawWrites(after)) {
-      pace.end();
-      session.warn(
-          "raftwood: warning: Redis was written to during the import: the copy may lack these"
-              + " changes");
-    }
     List<String> gaps = new ArrayList<>(position.gaps());
     gaps.addAll(after.gaps(position.choice()));
+    if (position.sawWrites(writes)) {
+      gaps.add(
+          "changes: Redis was written to during the import. Stop its writers, and import"
+              + " again with --overwrite; --verify then lists the keys that were deleted");
+    }
+    if (before.hasOtherTime() && before.hasExpiringKeys()) {
+      gaps.add("the right expiries: " + RedisInfo.OTHER_TIME);
+    }
     if (position.evicted(after) > 0) {
       String lost =
           "up to " + LeftOutKeys.counted(position.evicted(after)) + " that Redis evicted meanwhile";
@@ -121,22 +130,17 @@ public final class RedisImport {
     }
   }
 
-  private RedisInfo copyAll() {
+  private void copyAll() {
     destination.eachDatabase(
         new RedisPosition.Source(
             source.address().toString(),
             before.databases(),
             before.runId(),
-            before.writes(),
+            writesBefore.text(),
             before.evictedKeys()),
         pattern,
         pace,
         this::copyDatabase);
-    try {
-      return new RedisInfo(source);
-    } catch (CommandFailedException e) {
-      throw destination.incomplete(e);
-    }
   }
 
   private void copyDatabase() {

@@ -71,6 +71,15 @@ public final class RedisInfo {
     return field("rdb_changes_since_last_save");
   }
 
+  /** A text that changes whenever Redis saves. */
+  String saves() {
+    return field("rdb_saves") + "@" + field("rdb_last_save_time");
+  }
+
+  boolean hasExpiringKeys() {
+    return fields.values().stream().anyMatch(value -> EXPIRING.matcher(value).lookingAt());
+  }
+
   /** Whether it has counted a write since {@link #writes} was {@code before}. */
   public boolean hasWritesSince(String before) {
     return !writes().equals("0") && !writes().equals(before);
@@ -103,9 +112,7 @@ public final class RedisInfo {
   boolean evicts() {
     String policy = field("maxmemory_policy");
     boolean candidates =
-        policy.startsWith("allkeys")
-            || policy.startsWith("volatile")
-                && fields.values().stream().anyMatch(value -> EXPIRING.matcher(value).lookingAt());
+        policy.startsWith("allkeys") || policy.startsWith("volatile") && hasExpiringKeys();
     return candidates && number("maxmemory") > 0 && !field("role").equals("slave");
   }
 

@@ -263,9 +263,9 @@ public final class RedisPosition {
     return Stream.of(WRITTEN, KEPT, GONE).mapToLong(kept::getLongValue).sum();
   }
 
-  /** Whether the source was certainly written to since the first run began. */
-  boolean sawWrites(RedisInfo now) {
-    return now.hasWritesSince(kept.getString(WRITES));
+  /** Whether the source was written to since the first run began. */
+  boolean sawWrites(WriteCount now) {
+    return now.hasWritesSince(WriteCount.parse(kept.getString(WRITES)));
   }
 
   /** How many keys the source has evicted since the first run began. */

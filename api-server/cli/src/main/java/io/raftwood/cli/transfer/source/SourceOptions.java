@@ -72,8 +72,7 @@ public final class SourceOptions {
       names = "--to-database",
       paramLabel = "N",
       description =
-          "The database, 0 to 15, that gets the Redis keys (default: 0; from a backup or an"
-              + " export, that of --from-database).")
+          "The database, 0 to 15, that gets the Redis keys (default: the one of the same number).")
   private Optional<Integer> toDatabase = Optional.empty();
 
   @Option(
@@ -137,15 +136,22 @@ public final class SourceOptions {
   }
 
   public DatabaseChoice databases(RedisAddress redis) {
-    return allDatabases
-        ? DatabaseChoice.ALL
-        : new DatabaseChoice(redis.database(), toDatabase.orElse(0), false);
+    return allDatabases ? DatabaseChoice.ALL : one(redis.database());
+  }
+
+  /** A database keeps its number unless told otherwise. */
+  private DatabaseChoice one(int source) {
+    if (toDatabase.orElse(source) >= KvLimits.DATABASES) {
+      throw CommandFailedException.usage(
+          "Raftwood has no database " + source + ": give --to-database");
+    }
+    return new DatabaseChoice(source, toDatabase.orElse(source), false);
   }
 
   public DatabaseChoice databasesOfFile() {
     return fromDatabase.isEmpty() && toDatabase.isEmpty()
         ? DatabaseChoice.ALL
-        : new DatabaseChoice(fromDatabase.orElse(0), toDatabase.orElse(0), false);
+        : one(fromDatabase.orElse(0));
   }
 
   /**
@@ -162,7 +168,7 @@ public final class SourceOptions {
           "--from-database must be 0 to " + (KvLimits.DATABASES - 1));
     }
     return fromDatabase
-        .map(source -> new DatabaseChoice(source, toDatabase.orElse(source), false))
+        .map(this::one)
         .or(() ->
             Optional.of(DatabaseChoice.ALL).filter(all -> allDatabases || pattern.isPresent()));
   }

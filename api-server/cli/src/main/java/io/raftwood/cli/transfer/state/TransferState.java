@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * The checkpoint file of an export or import, replaced at each step and deleted at the end. Methods
- * throw {@link CommandFailedException}. Not thread-safe.
+ * The checkpoint file of an import, replaced at each step and deleted at the end. Methods throw
+ * {@link CommandFailedException}. Not thread-safe.
  *
  * @param file where it is kept
  */

@@ -66,6 +66,7 @@ public final class ImportKeysHandler {
   private void present(ApiExchange call) {
     int database = database(call);
     if (AdminParameters.flag(call, "lists")) {
+      // The command line of release 1.3 asks this when it merges an export.
       askEach(
           call,
           name -> InDatabase.of(database, new RedisRead.Inspect(name, RedisRead.Trait.TYPE)),

@@ -47,6 +47,15 @@ public final class SyncCommands {
     void writeTo(SyncReply reply);
   }
 
+  /** A {@link Source} refuses to send a file that lacks keys. */
+  public static final class IncompleteFileException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public IncompleteFileException(String message) {
+      super(message);
+    }
+  }
+
   public SyncCommands(Predicate<Session> isConnected, AuditLog audit) {
     this.audit = audit;
 
@@ -111,7 +120,10 @@ public final class SyncCommands {
     try {
       source.writeTo(reply);
       failure = Optional.empty();
-    } catch (ReplicationException | UncheckedIOException | CancellationException e) {
+    } catch (ReplicationException
+        | UncheckedIOException
+        | CancellationException
+        | IncompleteFileException e) {
       LOG.warn("SYNC has failed: {}", e.getMessage());
       failure = Optional.of(e.getMessage());
     } finally {
