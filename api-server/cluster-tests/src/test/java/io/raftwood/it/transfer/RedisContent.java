@@ -2,6 +2,7 @@ package io.raftwood.it.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCodec;
@@ -83,5 +84,18 @@ final class RedisContent {
 
   private static List<RedisReply> parts(RedisReply reply) {
     return ((RedisReply.Array) reply).replies();
+  }
+
+  /** The last reply; none is an error. */
+  static String send(int port, String calls, int count) throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      client.send(calls);
+      String reply = "";
+      for (int i = 0; i < count; i++) {
+        reply = client.reply().strip();
+        assertThat(reply).doesNotStartWith("-");
+      }
+      return reply;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.it.transfer;
 
+import static io.raftwood.it.transfer.RedisContent.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -497,18 +498,5 @@ class RedisImportIT {
 
   private static void ask(int port, String... arguments) throws IOException {
     send(port, RespClient.request(arguments), 1);
-  }
-
-  /** The last reply; none is an error. */
-  private static String send(int port, String calls, int count) throws IOException {
-    try (RespClient client = new RespClient(port)) {
-      client.send(calls);
-      String reply = "";
-      for (int i = 0; i < count; i++) {
-        reply = client.reply().strip();
-        assertThat(reply).doesNotStartWith("-");
-      }
-      return reply;
-    }
   }
 }
