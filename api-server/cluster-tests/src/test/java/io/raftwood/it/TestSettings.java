@@ -15,7 +15,7 @@ package io.raftwood.it;
  *       watcher, {@code leader-kills}, {@code leader-silences}, {@code lasting-all}, {@code
  *       lasting-groups}.
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
- *       backup-records}, {@code backup-nodes}, {@code backup-entries}, {@code import-records},
+ *       backup-records}, {@code backup-nodes}, {@code backup-entries}, {@code hustdb-records},
  *       {@code console-elements}, {@code group-mib}, {@code group-value-kib}, {@code top-keys},
  *       {@code history-backups}, {@code history-mib}.
  *   <li>Operations: {@code upgrade-nodes}, {@code growth-records}, {@code growth-by} (grow or

@@ -32,7 +32,8 @@ public final class TransferProgress {
     this(new ProgressLine(err, shown, false), mibPerSecond);
   }
 
-  TransferProgress(ProgressLine line, double mibPerSecond) {
+  /** The same on a line that several phases share. */
+  public TransferProgress(ProgressLine line, double mibPerSecond) {
     this.line = line;
     this.bytesPerSecond = mibPerSecond * MIB;
   }

@@ -42,23 +42,6 @@ public final class CommandSession {
     this.err = err;
   }
 
-  private CommandSession(
-      CommandSession like, List<String> endpoints, Identity identity, ApiRefusals refusals) {
-    this.policy = new DataFailover(like.policy.timeout(), refusals);
-    this.http = NodeClient.ofAnyServer(identity);
-    this.endpoints = endpoints;
-    this.client = clientOf(endpoints);
-    this.results = like.results;
-    this.err = like.err;
-  }
-
-  /**
-   * A session with a source, which need not be a node, that shares this one's output and timeout.
-   */
-  public CommandSession to(List<String> endpoints, Identity identity, ApiRefusals refusals) {
-    return new CommandSession(this, endpoints, identity, refusals);
-  }
-
   /** Returns the successful response, and warns once about stale reads. */
   public ApiResponse send(ApiRequest request) {
     ApiResponse reply = client.send(request);

@@ -34,34 +34,24 @@ public final class NodeClient {
 
   private final Identity identity;
   private final LevelCheck check;
-  private final boolean onlyNodes;
 
   public NodeClient(Identity identity) {
-    this(identity, new LevelCheck(), /* onlyNodes= */ true);
+    this(identity, new LevelCheck());
   }
 
   /** A client for health probes: without credentials, for any feature level. */
   public NodeClient() {
-    this(
-        new Identity(Optional.empty(), Encryption.none()),
-        LevelCheck.none(),
-        /* onlyNodes= */ true);
+    this(new Identity(Optional.empty(), Encryption.none()), LevelCheck.none());
   }
 
-  private NodeClient(Identity identity, LevelCheck check, boolean onlyNodes) {
+  private NodeClient(Identity identity, LevelCheck check) {
     this.identity = identity;
     this.check = check;
-    this.onlyNodes = onlyNodes;
-  }
-
-  /** A client of hustdb or a compatible server, which has no feature level and echoes nothing. */
-  static NodeClient ofAnyServer(Identity identity) {
-    return new NodeClient(identity, LevelCheck.none(), /* onlyNodes= */ false);
   }
 
   /** A client like this one that refuses no cluster for its feature level. */
   public NodeClient ofAnyLevel() {
-    return new NodeClient(identity, LevelCheck.none(), onlyNodes);
+    return new NodeClient(identity, LevelCheck.none());
   }
 
   public Identity identity() {
@@ -197,7 +187,7 @@ public final class NodeClient {
     if (TlsFailure.WANTED.equals(connection.getHeaderField("Error"))) {
       throw new NotSentException(TlsFailure.wanted(endpoint));
     }
-    if (onlyNodes && !RequestEcho.isFromNode(connection, status, id, request.path())) {
+    if (!RequestEcho.isFromNode(connection, status, id, request.path())) {
       connection.disconnect();
       throw new ForeignResponseException(status);
     }

@@ -10,10 +10,13 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.cli.transfer.hustdb.MoveDisplay;
+import io.raftwood.cli.transfer.hustdb.WayBackOptions;
 import io.raftwood.cli.transfer.item.ItemLines;
 import io.raftwood.redis.rdb.RdbVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -41,6 +44,7 @@ import picocli.CommandLine.Spec;
       "  raftwood export all.jsonl --rate 20",
       "  raftwood export --format rdb dump.rdb",
       "  raftwood export - | gzip >all.jsonl.gz",
+      "  raftwood export --to-hustdb 10.0.9.1:8082 --dry-run",
       "",
       "FILE appears only when it is complete. An interrupted export starts over when it is run again."
     })
@@ -71,7 +75,9 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Mixin private RateOption rate;
 
-  @Parameters(paramLabel = "FILE")
+  @Mixin private WayBackOptions hustdb;
+
+  @Parameters(arity = "0..1", paramLabel = "FILE")
   private String file;
 
   private ExportCommand(StandardStreams streams) {
@@ -85,9 +91,24 @@ public final class ExportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Optional<RdbVersion> rdb = rdbVersion();
-    Optional<Path> path = Optional.of(file).filter(name -> !name.equals("-")).map(Path::of);
+    if (hustdb.isGiven() ? file != null || structure || rdb.isPresent() : file == null) {
+      throw CommandFailedException.usage("give either FILE, or --to-hustdb without a format");
+    }
     CommandSession session =
         new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
+    if (hustdb.isGiven()) {
+      try (MoveDisplay display =
+          new MoveDisplay(spec.commandLine(), streams, rate.mibPerSecond())) {
+        hustdb.run(session, Duration.ofSeconds(options.timeoutSeconds()), display);
+      }
+    } else {
+      toFile(session, rdb);
+    }
+    return ExitCode.OK;
+  }
+
+  private void toFile(CommandSession session, Optional<RdbVersion> rdb) {
+    Optional<Path> path = Optional.of(file).filter(name -> !name.equals("-")).map(Path::of);
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
@@ -97,7 +118,6 @@ public final class ExportCommand implements Callable<Integer> {
           rdb.isPresent()
               ? new RdbExport(session, pace, path, streams.out(), rdb.get(), withJson)::run
               : new LinesExport(session, pace, path, streams.out(), new ItemLines(structure))::run);
-      return ExitCode.OK;
     } catch (IOException e) {
       throw failure(e);
 

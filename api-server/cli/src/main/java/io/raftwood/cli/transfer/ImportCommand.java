@@ -15,7 +15,6 @@ import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
 import io.raftwood.cli.transfer.cluster.ImportCounts;
-import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
 import io.raftwood.cli.transfer.cluster.LibraryImport;
@@ -23,8 +22,8 @@ import io.raftwood.cli.transfer.file.PartImport;
 import io.raftwood.cli.transfer.file.PartOptions;
 import io.raftwood.cli.transfer.follow.FollowOptions;
 import io.raftwood.cli.transfer.follow.RedisFollow;
-import io.raftwood.cli.transfer.hustdb.HustdbImport;
-import io.raftwood.cli.transfer.hustdb.HustdbSource;
+import io.raftwood.cli.transfer.hustdb.HustdbOptions;
+import io.raftwood.cli.transfer.hustdb.MoveDisplay;
 import io.raftwood.cli.transfer.redis.KeyComparison;
 import io.raftwood.cli.transfer.redis.KeyDestination;
 import io.raftwood.cli.transfer.redis.KeyWrites;
@@ -42,6 +41,7 @@ import io.raftwood.cli.transfer.state.TransferState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -77,12 +77,12 @@ import picocli.CommandLine.Spec;
       "  raftwood import all.jsonl",
       "  raftwood import monday.backup --from-database 3 --dry-run",
       "  raftwood import dump.rdb",
-      "  raftwood import --from-hustdb 10.0.9.1:8082 --state hustdb.state",
+      "  raftwood import --from-hustdb 10.0.9.1:8082 --ttl session:=30d",
       "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
       "  raftwood import redis://10.0.9.1 --all-databases --follow",
       "",
-      "hustdb does not list expiry times, so its records are imported without one. Stop writes"
-          + " to the source first, unless you --follow it. An interrupted import leaves FILE.imported, or the --state"
+      "From hustdb, each run writes what differs; stop its writers before the --final one. Stop"
+          + " writes to Redis first, unless you --follow it. An interrupted import leaves FILE.imported, or the --state"
           + " file: run it again to resume."
     })
 public final class ImportCommand implements Callable<Integer> {
@@ -101,13 +101,7 @@ public final class ImportCommand implements Callable<Integer> {
           "Import nothing: compare the keys of Redis or an RDB file with the cluster's, and list those that differ.")
   private boolean verify;
 
-  @Option(
-      names = "--from-hustdb",
-      split = ",",
-      paramLabel = "HOST:PORT",
-      description = "HTTP addresses of a hustdb or Raftwood cluster, tried in order.")
-  private List<String> source = List.of();
-
+  @Mixin private HustdbOptions hustdb;
   @Mixin private SourceOptions from;
   @Mixin private PartOptions part;
   @Mixin private FollowOptions follow;
@@ -116,8 +110,8 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--state",
       paramLabel = "FILE",
       description =
-          "File that records the progress, for resuming (default: FILE.imported,"
-              + " hustdb-import.state; redis-import.state for Redis and RDB).")
+          "File that records the progress, for resuming (default: FILE.imported;"
+              + " redis-import.state for Redis and RDB; the directory hustdb-import.state).")
   private Optional<Path> state = Optional.empty();
 
   @Mixin private RateOption rate;
@@ -139,7 +133,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (file.isPresent() == !source.isEmpty()) {
+    if (file.isPresent() == hustdb.isGiven()) {
       throw CommandFailedException.usage("give either FILE or --from-hustdb, or redis://HOST");
     }
     Optional<RedisAddress> redis = file.filter(RedisAddress::isMeant).map(RedisAddress::of);
@@ -156,17 +150,15 @@ public final class ImportCommand implements Callable<Integer> {
       } else if (file.isPresent()) {
         fromFile(session, pace);
       } else {
-        ImportSink sink =
-            new ImportSink(session, ImportRule.byItem(overwrite), /* redisAlone= */ false);
-        Path kept = state.orElse(Path.of("hustdb-import.state"));
-        new HustdbImport(
-                new HustdbSource(
-                    session.to(source, from.identity(), new HustdbSource.SourceRefusals())),
-                sink,
-                pace,
-                new ImportPosition(session, sink, Optional.of(kept), String.join(",", source)))
-            .run();
-        report(sink, pace);
+        try (MoveDisplay display =
+            new MoveDisplay(spec.commandLine(), streams, rate.mibPerSecond())) {
+          hustdb.run(
+              session,
+              from.identity(),
+              Duration.ofSeconds(options.timeoutSeconds()),
+              state,
+              display);
+        }
       }
     } catch (UnreadableTextException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
@@ -184,6 +176,7 @@ public final class ImportCommand implements Callable<Integer> {
   private void requireFit(Optional<RedisAddress> redis, boolean rdb) {
     boolean fromFile = file.isPresent() && redis.isEmpty();
     from.requireFit(redis, fromFile);
+    hustdb.requireFit(overwrite);
     part.requireFit(fromFile, overwrite);
     follow.requireFit(redis.isPresent() && !verify && !overwrite);
     if (verify && (overwrite || redis.isEmpty() && !rdb)) {

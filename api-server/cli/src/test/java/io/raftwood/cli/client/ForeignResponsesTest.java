@@ -183,16 +183,6 @@ class ForeignResponsesTest {
     }
   }
 
-  @Test
-  void hustdbAsTheSourceOfAnImportNeedNotEcho() throws IOException {
-    String hustdb = foreign(exchange -> respond(exchange, 404, ""));
-    try (TestServer node = new TestServer(TestServer.settings())) {
-      CliRun run = run("import --state FILE --from-hustdb " + hustdb, "127.0.0.1:" + node.port());
-
-      assertThat(run.err()).contains(hustdb + " returned HTTP 404 to /peer_count");
-    }
-  }
-
   private CliRun run(String command, String endpoints) {
     return CliRun.of(
         (command.replace("FILE", file().toString()) + " -e " + endpoints).split(" ", -1));

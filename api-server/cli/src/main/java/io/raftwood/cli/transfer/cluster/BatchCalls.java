@@ -26,7 +26,7 @@ record BatchCalls(CommandSession session) {
 
   /** The errors that answer a call. Any other leaves it open. */
   private static final Set<String> ANSWERS =
-      Set.of("not-found", "wrong-kind", "no-such-tree", "compare-failed");
+      Set.of("not-found", "wrong-kind", "no-such-tree", "compare-failed", "version-conflict");
 
   /**
    * Makes a call for each of {@code subjects}, and gives the results of each response to {@code

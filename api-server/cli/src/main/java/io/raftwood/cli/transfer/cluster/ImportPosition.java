@@ -42,11 +42,8 @@ public final class ImportPosition {
     this.sink = sink;
     this.state = state.map(TransferState::new);
     if (state.isPresent()) {
-      ImportRule rule = sink.rule();
       ofImport.put("into", ClusterSummary.ask(session).id());
-      ofImport.put(
-          "overwrite",
-          rule.isOfWholeKeys() ? rule.parameter : String.valueOf(rule == ImportRule.OVERWRITE));
+      ofImport.put("overwrite", sink.rule().parameter);
       ofImport.put("from", from);
     }
   }

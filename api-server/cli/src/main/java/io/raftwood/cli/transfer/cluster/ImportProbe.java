@@ -9,6 +9,7 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,15 +63,16 @@ public sealed interface ImportProbe {
 
   /** The probe for a record of database 0. */
   static ImportProbe of(RecordId id) {
-    String table = id.table().toUtf8();
-    JsonWriter line =
-        switch (id.kind()) {
-          case KEY -> call("exist").base64("key64", id.name());
-          case HASH_FIELD -> call("hexist").put("tb", table).base64("key64", id.name());
-          case SET_MEMBER -> call("sismember").put("tb", table).base64("body64", id.name());
-          default -> call("zismember").put("tb", table).base64("key64", id.name());
-        };
-    return new OfCall(line.toString());
+    return new OfCall(call(id, "exist", "hexist", "sismember", "zismember").toString());
+  }
+
+  /** A line of a batch for {@code id}, with the one of {@code calls} that is for its kind. */
+  static JsonWriter call(RecordId id, String... calls) {
+    JsonWriter line = call(calls[id.kind().number()]);
+    if (id.kind().inTable()) {
+      line.put("tb", id.table().toUtf8());
+    }
+    return line.base64(id.kind() == RecordKind.SET_MEMBER ? "body64" : "key64", id.name());
   }
 
   static JsonWriter call(String name, ImportItem.TreeEntry entry) {

@@ -71,10 +71,8 @@ public final class ImportSink implements ImportItem.Sink {
   @Override
   public void record(int database, RecordItem item) {
     RecordId id = item.id();
-    if (item.expiryMillis() == 0 && rule.isOfWholeKeys()) {
+    if (item.expiryMillis() == 0) {
       offerWitness(id.name(), () -> ImportProbe.of(ImportItem.of(database, item)));
-    } else if (item.expiryMillis() == 0 && database == 0) {
-      offerWitness(id.name(), () -> ImportProbe.of(id));
     }
     add(List.of(Item.of(database, item)));
   }

@@ -1,2 +1,2 @@
-/** The import from a running hustdb. */
+/** The move from a running hustdb, and the way back. */
 package io.raftwood.cli.transfer.hustdb;

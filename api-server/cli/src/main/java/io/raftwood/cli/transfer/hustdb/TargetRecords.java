@@ -1,0 +1,91 @@
+package io.raftwood.cli.transfer.hustdb;
+
+import io.raftwood.bytes.PrintableBytes;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Gaps;
+import io.raftwood.cli.command.Plural;
+import io.raftwood.cli.transfer.cluster.ImportRule;
+import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.cluster.RecordDeletes;
+import io.raftwood.cli.transfer.hustdb.Entry.Role;
+import io.raftwood.cli.transfer.hustdb.Entry.Stamp;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The import's writes to Raftwood. None replaces or deletes what a client has written: a record is
+ * deleted only at its known version, and written only where there is none. Methods throw {@link
+ * CommandFailedException}. Not thread-safe.
+ */
+final class TargetRecords {
+  private final CommandSession session;
+  private final Ledger ledger;
+  private final Gaps gaps;
+  private long written;
+  private long deleted;
+
+  /** A record to store, and what it replaces. */
+  record Write(Optional<Stamp> before, RecordItem item, Stamp after) {}
+
+  TargetRecords(CommandSession session, Ledger ledger, Gaps gaps) {
+    this.session = session;
+    this.ledger = ledger;
+    this.gaps = gaps;
+  }
+
+  /** The failure of a run that has found {@code what} clients have written. */
+  static CommandFailedException writtenByClients(String what) {
+    return CommandFailedException.advised(
+        ExitCode.FAILED,
+        "database 0 has changes that this import has not made: " + what,
+        "it imports only into a cluster that clients do not write yet, with the same --state for each run");
+  }
+
+  void delete(List<Stamp> records) {
+    remove(records);
+    deleted += records.size();
+  }
+
+  private void remove(List<Stamp> records) {
+    if (records.isEmpty()) {
+      return;
+    }
+    ledger.note(records.stream().map(stamp -> stamp.as(Role.PENDING)));
+    List<RecordId> changed =
+        new RecordDeletes(session)
+            .ifUnchanged(records.stream().collect(Collectors.toMap(Stamp::id, Stamp::version)));
+    if (!changed.isEmpty()) {
+      throw writtenByClients(PrintableBytes.escaped(Omissions.nameOf(changed.getFirst())));
+    }
+    ledger.note(records.stream().map(stamp -> stamp.as(Role.GONE)));
+  }
+
+  void write(List<Write> writes) {
+    if (writes.isEmpty()) {
+      return;
+    }
+    remove(writes.stream().flatMap(write -> write.before.stream()).toList());
+    ledger.note(writes.stream().map(write -> write.after.as(Role.PENDING)));
+    ImportSink sink = new ImportSink(session, ImportRule.KEEP, /* redisAlone= */ false);
+    writes.forEach(write -> sink.record(0, write.item));
+    sink.flush();
+    written += sink.counts().written();
+    gaps.addAll(sink.gaps().list());
+    if (sink.counts().kept() > 0) {
+      throw writtenByClients(
+          Plural.of(sink.counts().kept(), "record") + " that appeared during this run");
+    }
+    if (sink.counts().refused() == 0) {
+      ledger.note(writes.stream().map(Write::after));
+    }
+  }
+
+  String summary() {
+    return written + " written, " + deleted + " deleted";
+  }
+}
