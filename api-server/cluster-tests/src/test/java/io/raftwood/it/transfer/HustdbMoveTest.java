@@ -257,8 +257,12 @@ class HustdbMoveTest {
     inHustdb("/del?key=two:130", "");
     move("--no-ttl --any-node").ok();
     assertThat(inRaftwood("/get?key=a", "")).contains("stray");
+    inRaftwood("/del?key=a", "");
+    assertThat(failure(back(""), 1)).contains("('a'): it was taken with --any-node");
+    Files.delete(state().resolve("ledger"));
+    inRaftwood("/del?key=two:130", "");
     hustdb.nodes.get(2).exportsFail = true;
-    assertThat(failure(move("--no-ttl --final"), 1))
+    assertThat(failure(move("--no-ttl"), 1))
         .contains("counts 2 records, but has exported 0");
   }
 
@@ -290,6 +294,7 @@ class HustdbMoveTest {
     inHustdb("/put?key=a", "copy");
     inRaftwood("/put?key=mine", "v");
     assertThat(failure(move("--no-ttl"), 1)).contains("1 record, such as 'mine'");
+    assertThat(failure(back(""), 1)).contains("is not the state of an import");
     inRaftwood("/del?key=mine", "");
     // These clients write after the import has read the cluster.
     hustdb.onRequest =
@@ -366,6 +371,9 @@ class HustdbMoveTest {
     assertThat(inHustdb("/get?key=a", "")).contains("newer");
     assertThat(inHustdb("/get?key=other", "")).isPresent();
     assertThat(inHustdb("/get?key=year", "")).isPresent();
+    inRaftwood("/del?key=year", "");
+    assertThat(back("").out()).contains("0 written, 1 deleted");
+    assertThat(inHustdb("/get?key=year", "")).isEmpty();
     try (FakeHustdb another = new FakeHustdb(1)) {
       String line = "export --to-hustdb %s --to-user huststore --to-password-file %s --state %s";
       Ending run =

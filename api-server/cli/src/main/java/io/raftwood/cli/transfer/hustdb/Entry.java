@@ -32,6 +32,8 @@ sealed interface Entry {
     PENDING,
     /** Neither side has the record any more. */
     GONE,
+    /** The way back is about to write this, so what hustdb has is unknown. */
+    RETURNING,
     /** Raftwood has this now. */
     FOUND
   }
@@ -74,16 +76,12 @@ sealed interface Entry {
       return high.getValue() << Integer.SIZE | low.getValue();
     }
 
-    Stamp as(Role other, int by) {
-      return new Stamp(id, other, version, digest, expiryMillis, ttlMillis, by, Bytes.EMPTY);
+    Stamp as(Role other) {
+      return new Stamp(id, other, version, digest, expiryMillis, ttlMillis, spellings, Bytes.EMPTY);
     }
 
     Stamp spelled(int by) {
       return new Stamp(id, role, version, digest, expiryMillis, ttlMillis, by, value);
-    }
-
-    Stamp as(Role other) {
-      return as(other, spellings);
     }
 
     boolean isSameRecord(Stamp other) {

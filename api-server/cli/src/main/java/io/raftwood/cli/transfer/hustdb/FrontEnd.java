@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.hustdb;
 
+import java.net.HttpURLConnection;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CredentialOptions;
@@ -25,7 +26,8 @@ record FrontEnd(HustdbHttp http, Routing routing) {
   static FrontEnd first(
       List<String> addresses, Identity login, Duration timeout, String loginOptions) {
     for (String address : addresses) {
-      if (!address.matches("[^/?#@\\s]+:[0-9]{1,5}")) {
+      if (!address.matches("[^/?#@\\s]+:[0-9]{1,5}")
+          || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > 0xffff) {
         throw CommandFailedException.usage(
             "'" + address + "' is not the HOST:PORT of hustdb's front end");
       }
@@ -74,6 +76,9 @@ record FrontEnd(HustdbHttp http, Routing routing) {
 
   /** Why the front end cannot take the name of {@code id}, if it cannot. */
   static Optional<String> objection(RecordId id, List<Spelling> spellings) {
+    if (spellings.isEmpty()) {
+      return Optional.of("it was taken with --any-node, from where the front end does not reach");
+    }
     if (!id.table().toUtf8().matches("[0-9A-Za-z_:.]*")) {
       return Optional.of("hustdb allows no such name of a table");
     }
@@ -103,6 +108,9 @@ record FrontEnd(HustdbHttp http, Routing routing) {
   long version(RecordId id, Spelling spelling) {
     String path = List.of("/get", "/hget", "/sismember", "/zscore").get(id.kind().number());
     HustdbHttp.Response found = http.send(path + Requests.query(id, spelling), member(id));
+    if (!found.isOk() && found.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+      throw http.unexpected(path, found.status());
+    }
     return found.isOk() ? found.version() : 0;
   }
 

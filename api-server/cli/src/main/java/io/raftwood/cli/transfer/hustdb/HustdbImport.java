@@ -70,6 +70,7 @@ final class HustdbImport {
     Path candidates = ledger.scratch("candidates");
     try (Partitions records = new Partitions(ledger.scratch("hustdb"))) {
       requireOwnRecords(records::add);
+      ledger.tie(nodes.routing().nodes());
       if (options.isFinal()) {
         display.awaitStoppedWriters();
         nodes.writes(/* deletes= */ false);
@@ -163,7 +164,7 @@ final class HustdbImport {
     if (choice.copies().isEmpty() && options.takesAnyNode()) {
       copies.removeIf(copy -> !nodes.isUp(copy.node()));
       copies.sort(Comparator.comparingInt(Copy::node));
-      choice = new Choice(copies, Spelling.ANY, false);
+      choice = new Choice(copies, Spelling.UNREACHABLE, false);
     }
     Optional<Stamp> before =
         entries.getFirst() instanceof Stamp stamp ? Optional.of(stamp) : Optional.empty();

@@ -111,7 +111,7 @@ final class HustdbNodes {
       long before = count(http);
       long exported = new NodeExport(http, node, copies, pace).readAll();
       long counted = quiet ? count(http) : Math.min(before, count(http));
-      if (counted - exported > (quiet ? 0 : 1000 + counted / 20)) {
+      if (counted - exported > (quiet || exported == 0 ? 0 : 1000 + counted / 20)) {
         gaps.add(
             "hustdb at %s counts %d records, but has exported %d: is it being written, or is its disk full?"
                 .formatted(http.address(), counted, exported));

@@ -132,7 +132,7 @@ public final class HustdbOptions {
                     node, ofNodes, timeout, "--from-node-user and --from-node-password-file"),
             gaps);
     try (Ledger ledger = new Ledger(state.orElse(Path.of(Ledger.DEFAULT)), session)) {
-      ledger.tie(routing.nodes());
+      ledger.requireSameClusters(routing.nodes());
       new HustdbImport(this, rules, nodes, ledger, session, gaps, display).run();
       gaps.addAll(ledger.omissions().summary());
     } catch (IOException e) {

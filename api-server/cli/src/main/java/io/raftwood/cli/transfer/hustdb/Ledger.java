@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 final class Ledger implements AutoCloseable {
   static final String DEFAULT = "hustdb-import.state";
 
+  private static final String CLUSTERS = "clusters";
+
   /** The cluster's clock may be ahead of this machine's by so much. */
   private static final long SKEW_MILLIS = 2000;
 
@@ -66,22 +68,23 @@ final class Ledger implements AutoCloseable {
     omissions = new Omissions(file);
   }
 
+  /** Whether an import has begun to copy with {@code directory} as its state. */
   static boolean exists(Path directory) {
-    return Files.exists(directory.resolve("ledger"));
+    return Files.exists(directory.resolve(CLUSTERS));
   }
 
-  /**
-   * Ties the directory to this cluster and these {@code nodes} of hustdb. Against another cluster
-   * on either side, every record would count as deleted.
-   */
-  void tie(List<String> nodes) throws IOException {
-    String cluster = ClusterSummary.ask(session).id();
-    TransferState sides = new TransferState(directory.resolve("clusters"));
-    JSONObject known = sides.load();
-    if (!exists(directory) || Files.size(file) == 0) {
-      sides.saveDurably(JSONObject.of("raftwood", cluster, "hustdb", nodes));
-    } else if (!cluster.equals(known.getString("raftwood"))
-        || Collections.disjoint(nodes, known.getList("hustdb", String.class))) {
+  /** Ties the directory to this cluster and these {@code nodes} of hustdb. */
+  void tie(List<String> nodes) {
+    new TransferState(directory.resolve(CLUSTERS))
+        .saveDurably(JSONObject.of("raftwood", ClusterSummary.ask(session).id(), "hustdb", nodes));
+  }
+
+  /** Against another cluster on either side, every record would count as deleted. */
+  void requireSameClusters(List<String> nodes) {
+    JSONObject known = new TransferState(directory.resolve(CLUSTERS)).load();
+    if (!known.isEmpty()
+        && (!ClusterSummary.ask(session).id().equals(known.getString("raftwood"))
+            || Collections.disjoint(nodes, known.getList("hustdb", String.class)))) {
       throw new CommandFailedException(
           ExitCode.FAILED,
           directory + " belongs to a move between other clusters: give another --state");
@@ -164,19 +167,20 @@ final class Ledger implements AutoCloseable {
         case FOUND -> now = Optional.of(stamp);
         case PENDING -> possible.add(stamp);
         case GONE -> possible.clear();
-        case COPIED, RETURNED -> {
+        case COPIED, RETURNED, RETURNING -> {
           possible.clear();
           possible.add(stamp);
         }
       }
     }
+    boolean known = possible.isEmpty() || possible.getFirst().role() != Role.RETURNING;
     Optional<Stamp> own =
-        now.flatMap(found -> possible.stream().filter(found::isSameRecord).findFirst());
+        now.filter(_ -> known).flatMap(found -> possible.stream().filter(found::isSameRecord).findFirst());
     if (own.isPresent()) {
       Stamp settled = own.get().role() == Role.PENDING ? own.get().as(Role.COPIED) : own.get();
       compacted.add(settled);
       unchanged.accept(settled);
-    } else if (now.isPresent() || !mayBeAbsent(possible)) {
+    } else if (now.isPresent() || !known || !mayBeAbsent(possible)) {
       possible.forEach(compacted::add);
       changed.accept(
           new Change(entries.getFirst().id(), possible.reversed().stream().findFirst(), now));

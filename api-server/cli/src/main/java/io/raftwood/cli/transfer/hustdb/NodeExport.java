@@ -91,7 +91,7 @@ final class NodeExport {
     HustdbHttp.Response begun = http.send(uri, Bytes.EMPTY);
     // The node refuses while another slow task is waiting.
     while (begun.status() == HttpURLConnection.HTTP_PRECON_FAILED) {
-      TransferProgress.pause(POLL.toNanos());
+      await();
       begun = http.send(uri, Bytes.EMPTY);
     }
     if (!begun.isOk()) {
@@ -99,8 +99,16 @@ final class NodeExport {
     }
     // The task is waiting at 0, and running at 1.
     while (http.text("/hustdb/task_status?token=" + begun.body().toUtf8()).matches("[01]")) {
-      TransferProgress.pause(POLL.toNanos());
+      await();
     }
+  }
+
+  /** Only the node knows how long its export takes, so the operator sees who is being waited for. */
+  private void await() {
+    synchronized (pace) {
+      pace.passed("waiting for the export at " + http.address(), 0, 0);
+    }
+    TransferProgress.pause(POLL.toNanos());
   }
 
   private record Page(long total, int records, long bytes) {}

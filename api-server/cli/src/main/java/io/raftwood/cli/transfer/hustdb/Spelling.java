@@ -29,6 +29,9 @@ enum Spelling {
   /** The set of all, as bits. */
   static final int ANY = (1 << ALL.size()) - 1;
 
+  /** Instead of a set: the record lies where the front end does not look. */
+  static final int UNREACHABLE = ANY + 1;
+
   // An encoder never changes once it is made.
   @SuppressWarnings("ImmutableEnumChecker")
   private final PercentEncoder encoder;

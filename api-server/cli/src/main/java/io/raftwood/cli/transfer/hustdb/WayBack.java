@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.hustdb;
 
+import java.util.ArrayList;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.backup.TransferProgress;
@@ -54,13 +55,8 @@ final class WayBack {
       int usual = usualSpellings();
       TransferProgress pace = display.phase(changes);
       // Deletes go first, because a table may have changed its type.
-      deleted = apply(gone, "delete", this::delete, pace);
-      written =
-          apply(
-              changed,
-              "write",
-              stamp -> write(stamp, stamp.spellings() == 0 ? usual : stamp.spellings()),
-              pace);
+      deleted = apply(gone, "delete", chunk -> Requests.inParallel(chunk, this::delete), pace);
+      written = apply(changed, "write", chunk -> write(chunk, usual), pace);
     } finally {
       Files.deleteIfExists(gone);
       Files.deleteIfExists(changed);
@@ -102,7 +98,7 @@ final class WayBack {
   }
 
   private void countSpellings(Stamp stamp) {
-    if (stamp.role() == Role.COPIED && stamp.spellings() != Spelling.ANY) {
+    if (stamp.role() == Role.COPIED && stamp.spellings() < Spelling.ANY) {
       spellingCounts[stamp.spellings()]++;
     }
   }
@@ -135,12 +131,12 @@ final class WayBack {
 
   /** Returns for how many records {@code action} has given a stamp, as it does if it succeeds. */
   private long apply(
-      Path file, String verb, Function<Stamp, Optional<Stamp>> action, TransferProgress pace) {
+      Path file, String verb, Function<List<Stamp>, List<Optional<Stamp>>> action, TransferProgress pace) {
     LongAdder count = new LongAdder();
     Chunks<Stamp> chunks =
         new Chunks<>(chunk -> {
           List<Stamp> done =
-              Requests.inParallel(chunk, action).stream().flatMap(Optional::stream).toList();
+              action.apply(chunk).stream().flatMap(Optional::stream).toList();
           hustdb.requireNodesUp();
           if (dryRun) {
             done.forEach(stamp ->
@@ -171,7 +167,7 @@ final class WayBack {
       return omit(id, objection.get());
     }
     long version = hustdb.version(id, spellings.getFirst());
-    if (version != 0 && version != copied.version() && copied.role() != Role.RETURNED) {
+    if (version != 0 && version != copied.version() && copied.role() == Role.COPIED) {
       return omit(id, "deleted in Raftwood, but written in hustdb since it was copied; it stays");
     }
     return dryRun || spellings.stream().allMatch(spelling -> hustdb.delete(id, spelling))
@@ -179,17 +175,28 @@ final class WayBack {
         : omit(id, "hustdb has not deleted it on both masters");
   }
 
-  private Optional<Stamp> write(Stamp now, int by) {
+  private List<Optional<Stamp>> write(List<Stamp> chunk, int usual) {
+    List<Stamp> fitting = new ArrayList<>();
+    for (Stamp changed : chunk) {
+      Stamp now = changed.spellings() == 0 ? changed.spelled(usual) : changed;
+      FrontEnd.objection(now.id(), hustdb.spellings(now.id(), now.spellings()))
+          .or(() -> objection(now))
+          .ifPresentOrElse(why -> ledger.omissions().add(now.id(), why), () -> fitting.add(now));
+    }
+    if (!dryRun) {
+      // A write that is not confirmed must still be deleted there once a client deletes it here.
+      ledger.note(fitting.stream().map(now -> now.as(Role.RETURNING)));
+    }
+    return Requests.inParallel(fitting, this::write);
+  }
+
+  private Optional<Stamp> write(Stamp now) {
     RecordId id = now.id();
-    List<Spelling> spellings = hustdb.spellings(id, by);
+    List<Spelling> spellings = hustdb.spellings(id, now.spellings());
     long ttl =
         now.expiryMillis() == 0
             ? 0
             : Math.max(1, Math.ceilDiv(now.expiryMillis() - System.currentTimeMillis(), 1000));
-    Optional<String> objection = FrontEnd.objection(id, spellings).or(() -> objection(now));
-    if (objection.isPresent()) {
-      return omit(id, objection.get());
-    }
     if (!dryRun && !spellings.stream().allMatch(spelling -> write(now, spelling, ttl))) {
       return omit(
           id,
@@ -197,7 +204,7 @@ final class WayBack {
     }
     return ttl > KvLimits.TTL_SECONDS_MAX
         ? omit(id, "its TTL is above hustdb's 30 days, so it is stored without one")
-        : Optional.of(now.as(Role.RETURNED, by));
+        : Optional.of(now.as(Role.RETURNED));
   }
 
   private boolean write(Stamp now, Spelling spelling, long ttl) {

@@ -73,7 +73,7 @@ public final class WayBackOptions {
     FrontEnd hustdb = FrontEnd.first(addresses, login, timeout, "--to-user and --to-password-file");
     Gaps gaps = new Gaps();
     try (Ledger ledger = new Ledger(directory, session)) {
-      ledger.tie(hustdb.routing().nodes());
+      ledger.requireSameClusters(hustdb.routing().nodes());
       new WayBack(hustdb, ledger, display, dryRun).run();
       gaps.addAll(ledger.omissions().summary());
     } catch (IOException | UncheckedIOException e) {
