@@ -63,7 +63,7 @@ public final class GroupReader implements AutoCloseable {
   }
 
   /** Reads all items in storage order, which is cheapest. */
-  void readAsStored(int family, Consumer<ArchivePage> sink) {
+  public void readAsStored(int family, Consumer<ArchivePage> sink) {
     ApiRequest page = ApiRequest.read("/admin/backup/page", target).with("order", "stored");
     read(page, family, Bytes.EMPTY, sink);
   }

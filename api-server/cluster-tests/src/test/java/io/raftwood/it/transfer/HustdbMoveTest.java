@@ -262,8 +262,7 @@ class HustdbMoveTest {
     Files.delete(state().resolve("ledger"));
     inRaftwood("/del?key=two:130", "");
     hustdb.nodes.get(2).exportsFail = true;
-    assertThat(failure(move("--no-ttl"), 1))
-        .contains("counts 2 records, but has exported 0");
+    assertThat(failure(move("--no-ttl"), 1)).contains("counts 2 records, but has exported 0");
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.client.settings.AccessSettings;
@@ -114,11 +115,20 @@ class LongArgumentsTest {
     try {
       reply =
           call.own().isPresent()
-              ? call.own().get().run(session, arguments).join()
+              ? call.own()
+                  .get()
+                  .run(session, arguments)
+                  .exceptionally(LongArgumentsTest::refusal)
+                  .join()
               : out -> out.reply(call.refusal().orElseThrow());
     } catch (RedisSyntaxException e) {
       reply = out -> out.reply(e.reply());
     }
     reply.writeTo(new ReplyWriter());
+  }
+
+  private static RespReply refusal(Throwable failure) {
+    RedisSyntaxException refused = (RedisSyntaxException) Futures.cause(failure);
+    return out -> out.reply(refused.reply());
   }
 }

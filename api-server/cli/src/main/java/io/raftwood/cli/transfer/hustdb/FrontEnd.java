@@ -1,6 +1,5 @@
 package io.raftwood.cli.transfer.hustdb;
 
-import java.net.HttpURLConnection;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CredentialOptions;
@@ -11,6 +10,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

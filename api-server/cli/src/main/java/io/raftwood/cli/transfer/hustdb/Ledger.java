@@ -8,7 +8,6 @@ import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.transfer.cluster.RecordPages;
 import io.raftwood.cli.transfer.hustdb.Entry.Role;
 import io.raftwood.cli.transfer.hustdb.Entry.Stamp;
 import io.raftwood.cli.transfer.state.TransferState;
@@ -16,6 +15,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.kv.redis.ElementItem;
+import io.raftwood.raft.Family;
 import io.raftwood.storage.DurableFiles;
 import io.raftwood.storage.PrivateFiles;
 import java.io.IOException;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -116,6 +117,7 @@ final class Ledger implements AutoCloseable {
       Consumer<Bytes> objects)
       throws IOException {
     closeJournal();
+    clockMillis = 0;
     Path next = scratch("ledger");
     ClusterReader.run(
         session,
@@ -125,10 +127,13 @@ final class Ledger implements AutoCloseable {
             if (Files.exists(file)) {
               EntryFile.read(file, records::add);
             }
-            RecordPages.read(
-                cluster,
-                pace,
-                (item, clock) -> found(item, clock, withValues, objects).ifPresent(records::add));
+            for (ClusterSummary.Group group : cluster.cluster().groups()) {
+              read(
+                  cluster,
+                  group,
+                  pace,
+                  item -> found(item, withValues, objects).ifPresent(records::add));
+            }
             clockMillis = Math.max(clockMillis, System.currentTimeMillis() + SKEW_MILLIS);
             records.drain(entries -> judge(entries, compacted, unchanged, changed));
             compacted.sync();
@@ -139,9 +144,34 @@ final class Ledger implements AutoCloseable {
     pace.end();
   }
 
-  private Optional<Stamp> found(
-      Bytes encoded, long clock, boolean withValue, Consumer<Bytes> objects) {
-    clockMillis = Math.max(clockMillis, clock);
+  /** Reads in storage order, which is cheapest, but differs between nodes. */
+  private void read(
+      ClusterReader cluster,
+      ClusterSummary.Group group,
+      TransferProgress pace,
+      Consumer<Bytes> items)
+      throws IOException {
+    AtomicBoolean begun = new AtomicBoolean();
+    cluster.read(
+        group,
+        (_, reader) -> {
+          if (begun.getAndSet(true)) {
+            throw ClusterReader.startingOver("the view of " + group.name() + " is lost");
+          }
+          clockMillis = Math.max(clockMillis, reader.view().getLongValue("clockMillis"));
+          reader.readAsStored(
+              Family.KV.id(),
+              page -> {
+                page.items().forEach(items);
+                pace.passed(
+                    "reading Raftwood",
+                    page.items().stream().mapToLong(Bytes::length).sum(),
+                    page.items().size());
+              });
+        });
+  }
+
+  private Optional<Stamp> found(Bytes encoded, boolean withValue, Consumer<Bytes> objects) {
     if (DatabaseItem.decode(encoded).database() != 0) {
       return Optional.empty();
     }
@@ -150,7 +180,7 @@ final class Ledger implements AutoCloseable {
       return Optional.empty();
     }
     return Optional.of(RecordItem.decode(encoded))
-        .filter(item -> !item.isExpiredAt(clock))
+        .filter(item -> !item.isExpiredAt(clockMillis))
         .map(item -> Stamp.of(item, Role.FOUND, 0, 0, withValue ? item.value() : Bytes.EMPTY));
   }
 
@@ -175,7 +205,8 @@ final class Ledger implements AutoCloseable {
     }
     boolean known = possible.isEmpty() || possible.getFirst().role() != Role.RETURNING;
     Optional<Stamp> own =
-        now.filter(_ -> known).flatMap(found -> possible.stream().filter(found::isSameRecord).findFirst());
+        now.filter(_ -> known)
+            .flatMap(found -> possible.stream().filter(found::isSameRecord).findFirst());
     if (own.isPresent()) {
       Stamp settled = own.get().role() == Role.PENDING ? own.get().as(Role.COPIED) : own.get();
       compacted.add(settled);

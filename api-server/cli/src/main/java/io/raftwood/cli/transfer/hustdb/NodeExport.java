@@ -103,7 +103,9 @@ final class NodeExport {
     }
   }
 
-  /** Only the node knows how long its export takes, so the operator sees who is being waited for. */
+  /**
+   * Only the node knows how long its export takes, so the operator sees who is being waited for.
+   */
   private void await() {
     synchronized (pace) {
       pace.passed("waiting for the export at " + http.address(), 0, 0);

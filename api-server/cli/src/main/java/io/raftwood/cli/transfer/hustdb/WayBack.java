@@ -1,6 +1,5 @@
 package io.raftwood.cli.transfer.hustdb;
 
-import java.util.ArrayList;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.backup.TransferProgress;
@@ -12,6 +11,7 @@ import io.raftwood.kv.RecordKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -131,12 +131,14 @@ final class WayBack {
 
   /** Returns for how many records {@code action} has given a stamp, as it does if it succeeds. */
   private long apply(
-      Path file, String verb, Function<List<Stamp>, List<Optional<Stamp>>> action, TransferProgress pace) {
+      Path file,
+      String verb,
+      Function<List<Stamp>, List<Optional<Stamp>>> action,
+      TransferProgress pace) {
     LongAdder count = new LongAdder();
     Chunks<Stamp> chunks =
         new Chunks<>(chunk -> {
-          List<Stamp> done =
-              action.apply(chunk).stream().flatMap(Optional::stream).toList();
+          List<Stamp> done = action.apply(chunk).stream().flatMap(Optional::stream).toList();
           hustdb.requireNodesUp();
           if (dryRun) {
             done.forEach(stamp ->
