@@ -28,10 +28,10 @@ public final class PrivateFiles {
         PosixFilePermissions.asFileAttribute(FILE));
   }
 
-  /** Replaces {@code file} with one that has {@code text}. Neither atomic nor durable. */
+  /** Makes {@code text} the content of {@code file}. Neither atomic nor durable. */
   public static void write(Path file, String text) throws IOException {
-    Files.deleteIfExists(file);
-    Files.writeString(Files.createFile(file, PosixFilePermissions.asFileAttribute(FILE)), text);
+    open(file, StandardOpenOption.WRITE).close();
+    Files.writeString(file, text);
   }
 
   /** Creates {@code directory}, or closes the existing one to others. */

@@ -100,7 +100,8 @@ public final class HustdbOptions {
     }
     if (ruled == noTtl) {
       throw CommandFailedException.usage(
-          "hustdb does not tell when its records expire: give either --ttl PREFIX=TIME and --table-ttl TABLE=TIME, or --no-ttl");
+          "hustdb does not tell when its records expire:"
+              + " give either --ttl PREFIX=TIME and --table-ttl TABLE=TIME, or --no-ttl");
     }
     if (nodeUser.isPresent() != nodePassword.isPresent()) {
       throw CommandFailedException.usage(
