@@ -83,7 +83,8 @@ class HustdbMoveTest {
   private Ending move(String options) throws IOException {
     return new CommandsHere(cluster)
         .run(
-            "import --from-hustdb %s --from-user huststore --from-password-file %s --from-node-user node --from-node-password-file %s --state %s %s"
+            ("import --from-hustdb %s --from-user huststore --from-password-file %s"
+                    + " --from-node-user node --from-node-password-file %s --state %s %s")
                 .formatted(
                     hustdb.address(FakeHustdb.FRONT),
                     password("huststore"),
