@@ -2,11 +2,13 @@ package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.DatabaseGroupClient;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.slot.RoutingKey;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
@@ -16,33 +18,45 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicatedTreeStore implements TreeStore {
   private final GroupClient client;
 
-  public ReplicatedTreeStore(GroupClient client) {
-    this.client = client;
+  private final int database;
+
+  /** The trees of {@code database}. */
+  public ReplicatedTreeStore(int database, GroupClient client) {
+    this.client = DatabaseGroupClient.of(database, client);
+    this.database = database;
   }
 
   @Override
   public CompletableFuture<Replicated<TreeResult>> execute(
       TreeCommand command, RequestOptions options) {
     return client
-        .write(command.slot(), Family.TREE.id(), TreeCommandCodec.encode(command), options)
+        .write(
+            routingKey(command.slot(database)),
+            Family.TREE.id(),
+            TreeCommandCodec.encode(command),
+            options)
         .thenApply(ReplicatedTreeStore::decode);
   }
 
   @Override
   public CompletableFuture<Replicated<TreeResult>> query(TreeQuery query, RequestOptions options) {
-    return read(query.slot(), query, options);
+    return read(routingKey(query.slot(database)), query, options);
   }
 
   @Override
   public CompletableFuture<Replicated<TreeResult.Trees>> list(
       int slot, TreeQuery.ListTrees query, RequestOptions options) {
-    return read(slot, query, options).thenApply(ReplicatedTreeStore::trees);
+    return read(rule -> slot, query, options).thenApply(ReplicatedTreeStore::trees);
+  }
+
+  private static RoutingKey routingKey(int slot) {
+    return rule -> rule.placement(slot);
   }
 
   private CompletableFuture<Replicated<TreeResult>> read(
-      int slot, TreeQuery query, RequestOptions options) {
+      RoutingKey key, TreeQuery query, RequestOptions options) {
     return client
-        .read(slot, new Query(Family.TREE.id(), TreeQueryCodec.encode(query)), options)
+        .read(key, new Query(Family.TREE.id(), TreeQueryCodec.encode(query)), options)
         .thenApply(ReplicatedTreeStore::decode);
   }
 

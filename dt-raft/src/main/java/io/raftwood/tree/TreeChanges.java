@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
+import io.raftwood.kv.row.TreeSize;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.slot.Slot;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
@@ -29,7 +29,10 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
   @Override
   public TreeResult create(TreeCommand.Create command) {
     OptionalLong known = TreeCatalog.find(batch(), command.tree());
-    long tree = known.isPresent() ? known.getAsLong() : create(command.tree(), command.fanout());
+    long tree =
+        known.isPresent()
+            ? known.getAsLong()
+            : TreeCatalog.create(context, command.tree(), command.fanout());
     return new TreeResult.Created(TreeCatalog.rootOf(tree), known.isPresent());
   }
 
@@ -39,7 +42,7 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     if (tree.isEmpty()) {
       return new TreeResult.NoSuchTree();
     }
-    TreeCatalog.drop(batch(), command.tree(), tree.getAsLong());
+    TreeCatalog.drop(context, command.tree(), tree.getAsLong());
     ChangeTarget whole = ChangeTarget.whole(ChangeKind.TREE, command.tree().name());
     context.changes().removed(whole, ChangeType.DELETED, 0);
     return new TreeResult.Dropped();
@@ -52,7 +55,7 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
       return new TreeResult.NoSuchTree();
     }
     Optional<NodeId> leaf = tree.get().insert(command.key(), entry(command.value()));
-    tree.get().save();
+    save(tree.get());
     leaf.ifPresent(added -> written(command.tree(), command.key(), command.value()));
     return leaf.isPresent() ? new TreeResult.Inserted(leaf.get()) : new TreeResult.KeyExists();
   }
@@ -68,8 +71,8 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
       return new TreeResult.CompareFailed();
     }
     if (stored.isPresent()) {
-      tree.get().delete(command.key());
-      tree.get().save();
+      tree.get().delete(command.key(), stored.get());
+      save(tree.get());
       ChangeTarget entry = subject(command.tree(), command.key());
       context.changes().removed(entry, ChangeType.DELETED, stored.get().version());
     }
@@ -90,9 +93,9 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     if (adds) {
       tree.get().insert(command.key(), entry(command.value()));
     } else {
-      tree.get().replace(command.key(), entry(command.value()));
+      tree.get().replace(command.key(), command.expected().get(), entry(command.value()));
     }
-    tree.get().save();
+    save(tree.get());
     written(command.tree(), command.key(), command.value());
     return new TreeResult.ValueSet();
   }
@@ -107,6 +110,8 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
       return new TreeResult.CompareFailed();
     }
     NodeProperties.put(batch(), node, command.name(), command.value());
+    int added = command.expected().map(old -> -old.length()).orElse(command.name().length());
+    TreeSize.change(context, node.tree(), 0, (long) added + command.value().length());
     return new TreeResult.PropertySet();
   }
 
@@ -123,13 +128,13 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
         inserted++;
       }
     }
-    tree.get().save();
+    save(tree.get());
     return new TreeResult.Loaded(inserted, command.entries().size() - inserted);
   }
 
   @Override
   public TreeResult purge(TreeCommand.Purge command) {
-    return TreePurge.run(batch(), command.limit());
+    return TreePurge.run(context, command.limit());
   }
 
   private Optional<OrderedTree> find(TreeId id) {
@@ -141,12 +146,14 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     if (known.isEmpty() && creation.isEmpty()) {
       return Optional.empty();
     }
-    long tree = known.isPresent() ? known.getAsLong() : create(id, creation.get());
+    long tree =
+        known.isPresent() ? known.getAsLong() : TreeCatalog.create(context, id, creation.get());
     return Optional.of(new OrderedTree(batch(), tree, observer));
   }
 
-  private long create(TreeId id, Fanout fanout) {
-    return TreeCatalog.create(batch(), id, Slot.of(id.name()), fanout, context.revision());
+  private void save(OrderedTree tree) {
+    tree.save();
+    TreeSize.change(context, tree.number(), tree.addedEntries(), tree.addedBytes());
   }
 
   private void written(TreeId tree, Bytes key, Bytes value) {

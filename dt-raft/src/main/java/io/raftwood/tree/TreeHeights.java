@@ -1,5 +1,6 @@
 package io.raftwood.tree;
 
+import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;
@@ -15,14 +16,22 @@ public final class TreeHeights implements Housekeeper {
   private static final int STEP = 32;
 
   private HeightSurvey survey = HeightSurvey.BEGIN;
+  private int database;
+  private int highestSoFar;
   private volatile int highest;
 
   @Override
   public synchronized Optional<Command> next(StorageView view, long clockMillis) {
-    survey = survey.goOn(view, STEP);
+    survey = survey.goOn(Databases.in(database, view), STEP);
     if (survey.complete()) {
-      highest = survey.highest();
+      highestSoFar = Math.max(highestSoFar, survey.highest());
       survey = HeightSurvey.BEGIN;
+      database =
+          Databases.used(view).stream().filter(next -> next > database).findFirst().orElse(0);
+      if (database == 0) {
+        highest = highestSoFar;
+        highestSoFar = 0;
+      }
     }
     return Optional.empty();
   }

@@ -1,6 +1,7 @@
 package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
@@ -18,6 +19,8 @@ import io.raftwood.tree.structure.InnerRowCache;
 import io.raftwood.tree.structure.TreeCatalog;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The state machine of trees. All state is in the tablet; the rest is only a read cache. Every
@@ -27,23 +30,31 @@ public final class TreeMachine implements TransactionalMachine {
 
   /** Deletes the rows of foreign trees after a split. */
   public static final RowSweep TRIM =
-      RowSweep.deleting(
-          Keyspace.TREE.range(), (ownership, key) -> TreeCatalog.isOutside(ownership.slots(), key));
+      new RowSweep(
+          Keyspace.TREE.range(),
+          (context, key, value) -> {
+            if (TreeCatalog.isOutside(context.ownership(), key, value)) {
+              context.batch().delete(key);
+            }
+            return Optional.empty();
+          });
 
   private final TreeObserver observer;
-  private final InnerRowCache known;
+
+  /** By database, since each numbers its own trees. */
+  private final List<InnerRowCache> known;
 
   public TreeMachine() {
-    this(TreeObserver.NONE, new InnerRowCache());
+    this(TreeObserver.NONE, InnerRowCache::new);
   }
 
   /** The state machine of one of a node's replicas. */
   public TreeMachine(TreeObserver observer) {
-    this(observer, InnerRowCache.ofReplica());
+    this(observer, InnerRowCache::ofReplica);
   }
 
-  private TreeMachine(TreeObserver observer, InnerRowCache known) {
-    this.known = known;
+  private TreeMachine(TreeObserver observer, Supplier<InnerRowCache> caches) {
+    this.known = Stream.generate(caches).limit(KvLimits.DATABASES).toList();
     this.observer = observer;
   }
 
@@ -82,18 +93,19 @@ public final class TreeMachine implements TransactionalMachine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     TreeQuery decoded = TreeQueryCodec.decode(query);
+    InnerRowCache cache = known.get(context.database());
     if (decoded instanceof TreeQuery.Get) {
       // A snapshot would flush all buffered rows and bypass their cache.
-      return reply(context, known, decoded);
+      return reply(context, cache, decoded);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return reply(context.with(moment), known, decoded);
+      return reply(context.with(moment), cache, decoded);
     }
   }
 
   private static Bytes reply(QueryContext context, InnerRowCache known, TreeQuery query) {
     return TreeResultCodec.encode(
-        query.dispatch(new TreeQueries(context.view(), context.ownership().slots(), known)));
+        query.dispatch(new TreeQueries(context.view(), context.ownership(), known)));
   }
 
   /** Bypasses the shared cache: a rolled-back tree's number and structure are reused. */

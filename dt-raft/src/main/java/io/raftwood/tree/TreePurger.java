@@ -1,5 +1,7 @@
 package io.raftwood.tree;
 
+import io.raftwood.kv.DatabasePayload;
+import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.Housekeeper;
@@ -18,6 +20,9 @@ public final class TreePurger implements Housekeeper {
 
   @Override
   public Optional<Command> next(StorageView view, long clockMillis) {
-    return TreePurge.isDue(view) ? Optional.of(PURGE) : Optional.empty();
+    return Databases.used(view).stream()
+        .filter(database -> TreePurge.isDue(Databases.in(database, view)))
+        .findFirst()
+        .map(database -> DatabasePayload.wrap(database, PURGE));
   }
 }

@@ -1,6 +1,6 @@
 package io.raftwood.tree;
 
-import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeId;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Evaluates tree queries against one consistent view. */
-record TreeQueries(StorageView view, SlotRange slots, InnerRowCache known)
+record TreeQueries(StorageView view, Ownership ownership, InnerRowCache known)
     implements TreeQuery.Handler<TreeResult> {
   @Override
   public TreeResult get(TreeQuery.Get query) {
@@ -49,7 +49,7 @@ record TreeQueries(StorageView view, SlotRange slots, InnerRowCache known)
 
   @Override
   public TreeResult listTrees(TreeQuery.ListTrees query) {
-    return TreeCatalog.list(view, slots, query.from(), query.limit());
+    return TreeCatalog.list(view, ownership, query.from(), query.limit());
   }
 
   @Override

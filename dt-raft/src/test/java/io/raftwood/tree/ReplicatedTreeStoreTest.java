@@ -44,7 +44,7 @@ class ReplicatedTreeStoreTest {
           Runnable::run);
 
   private final OneGroup group = new OneGroup();
-  private final TreeStore store = new ReplicatedTreeStore(group);
+  private final TreeStore store = new ReplicatedTreeStore(0, group);
 
   /** A group without Raft that writes down which slots it was asked for. */
   private static final class OneGroup implements GroupClient {

@@ -146,7 +146,7 @@ final class SplitWrites {
             : new TreeCommand.Insert(
                 tree, Bytes.utf8(name()), Bytes.EMPTY, Optional.of(FruitTree.FOUR));
     return new Write(
-        tree.slot(),
+        tree.slot(0),
         store -> store.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
   }
 

@@ -7,10 +7,7 @@ import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.backup.WriteHolds;
 import io.raftwood.cache.ReplicatedCacheStore;
-import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
-import io.raftwood.kv.ReplicatedKvStore;
-import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.growth.GuardClient;
 import io.raftwood.membership.join.JoinOutcome;
@@ -31,6 +28,7 @@ import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.export.ViewService;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.history.Replays;
+import io.raftwood.server.http.DatabaseStores;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
@@ -46,7 +44,6 @@ import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.server.warmup.WarmUp;
 import io.raftwood.storage.DiskReads;
 import io.raftwood.tls.TlsIdentity;
-import io.raftwood.tree.ReplicatedTreeStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -151,14 +148,11 @@ public final class ServerNode implements AutoCloseable {
   }
 
   private Stores stores(RequestRouter router, DivergenceAlarms alarms) {
-    KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
+    var groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
     RestoreGroupClient restored = new RestoreGroupClient(router, node.cluster);
     CacheGroupClient cached = new CacheGroupClient(router, node.cluster);
     return new Stores(
-        new ReplicatedKvStore(router),
-        new ReplicatedCompareStore(groups, alarms),
-        groups,
-        new ReplicatedTreeStore(router),
+        database -> DatabaseStores.of(database, router, groups, alarms.in(database)),
         new CacheService(
             new ReplicatedCacheStore(cached), new CacheLag(cached, node.cluster, node.board)),
         new Backups(

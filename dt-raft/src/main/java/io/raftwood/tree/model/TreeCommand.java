@@ -16,19 +16,19 @@ public sealed interface TreeCommand {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The routing slot.
+   * The slot of its tree in {@code database}.
    *
    * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
    */
-  default int slot() {
+  default int slot(int database) {
     throw new IllegalArgumentException("not routed: " + this);
   }
 
   /** Creates a tree: {@link TreeResult.Created}, also if it exists. */
   record Create(TreeId tree, Fanout fanout) implements TreeCommand {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -43,8 +43,8 @@ public sealed interface TreeCommand {
    */
   record Drop(TreeId tree) implements TreeCommand {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -60,8 +60,8 @@ public sealed interface TreeCommand {
   record Insert(TreeId tree, Bytes key, Bytes value, Optional<Fanout> creation)
       implements TreeCommand {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -77,8 +77,8 @@ public sealed interface TreeCommand {
    */
   record Delete(TreeId tree, Bytes key, Optional<Bytes> expected) implements TreeCommand {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -98,8 +98,8 @@ public sealed interface TreeCommand {
       TreeId tree, Bytes key, Optional<Bytes> expected, Bytes value, Optional<Fanout> creation)
       implements TreeCommand {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -117,7 +117,7 @@ public sealed interface TreeCommand {
   record CasMetaProp(NodeId node, Bytes name, Optional<Bytes> expected, Bytes value)
       implements TreeCommand {
     @Override
-    public int slot() {
+    public int slot(int database) {
       return node.slot();
     }
 
@@ -141,8 +141,8 @@ public sealed interface TreeCommand {
     }
 
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.raftwood.tree.model;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.slot.Slot;
+import io.raftwood.slot.SlotRule;
 
 /**
  * A tree's name. Ordered by its bytes.
@@ -24,8 +24,11 @@ public record TreeId(Bytes name) implements Comparable<TreeId> {
     return name.toUtf8();
   }
 
-  public int slot() {
-    return Slot.of(name);
+  /**
+   * A tree's slot is part of its number, so it cannot follow the cluster's switch for hash tags.
+   */
+  public int slot(int database) {
+    return (database == 0 ? SlotRule.WHOLE_NAME : SlotRule.HASH_TAGS).slotOf(name);
   }
 
   @Override

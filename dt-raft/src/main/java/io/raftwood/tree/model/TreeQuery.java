@@ -11,19 +11,19 @@ public sealed interface TreeQuery {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The routing slot.
+   * The slot of its tree in {@code database}.
    *
    * @throws IllegalArgumentException when it has none: it is sent to a group
    */
-  default int slot() {
+  default int slot(int database) {
     throw new IllegalArgumentException("not routed: " + this);
   }
 
   /** A key's value: {@link TreeResult.Found} or {@link TreeResult.Absent}. */
   record Get(TreeId tree, Bytes key) implements TreeQuery {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -39,8 +39,8 @@ public sealed interface TreeQuery {
    */
   record Seek(TreeId tree, Bytes key) implements TreeQuery {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -59,8 +59,8 @@ public sealed interface TreeQuery {
    */
   record Range(TreeId tree, Bytes from, Bytes to, int limit, boolean reverse) implements TreeQuery {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -72,8 +72,8 @@ public sealed interface TreeQuery {
   /** A tree's statistics: {@link TreeResult.Info}. */
   record GetInfo(TreeId tree) implements TreeQuery {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -98,8 +98,8 @@ public sealed interface TreeQuery {
   /** A tree's root: {@link TreeResult.Root}. */
   record GetRoot(TreeId tree) implements TreeQuery {
     @Override
-    public int slot() {
-      return tree.slot();
+    public int slot(int database) {
+      return tree.slot(database);
     }
 
     @Override
@@ -111,7 +111,7 @@ public sealed interface TreeQuery {
   /** A node's children: {@link TreeResult.DownNodes}. */
   record GetDownNodes(NodeId node) implements TreeQuery {
     @Override
-    public int slot() {
+    public int slot(int database) {
       return node.slot();
     }
 
@@ -124,7 +124,7 @@ public sealed interface TreeQuery {
   /** A node's parent: {@link TreeResult.UpNode}. */
   record GetUpNode(NodeId node) implements TreeQuery {
     @Override
-    public int slot() {
+    public int slot(int database) {
       return node.slot();
     }
 
@@ -137,7 +137,7 @@ public sealed interface TreeQuery {
   /** A node's property, a client's or a system's: {@link TreeResult.Property}. */
   record GetMetaProp(NodeId node, Bytes name) implements TreeQuery {
     @Override
-    public int slot() {
+    public int slot(int database) {
       return node.slot();
     }
 

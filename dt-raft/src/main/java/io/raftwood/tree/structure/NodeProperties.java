@@ -21,6 +21,11 @@ public final class NodeProperties {
     batch.put(TreeRowKeys.property(node, name), row(value));
   }
 
+  /** The bytes of name and value in a property's row. */
+  static int bytes(Bytes key, Bytes row) {
+    return TreeRowKeys.propertyNameOf(key).length() + value(row).length();
+  }
+
   static Bytes row(Bytes value) {
     return RowFormat.start(1 + value.length()).raw(value).toBytes();
   }

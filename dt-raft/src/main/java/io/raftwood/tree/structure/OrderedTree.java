@@ -13,6 +13,8 @@ public final class OrderedTree {
   private final StorageBatch batch;
   private final long tree;
   private final NodeWriter nodes;
+  private long addedEntries;
+  private long addedBytes;
 
   /** The tree of that number, which must live. */
   public OrderedTree(StorageBatch batch, long tree, StructureObserver observer) {
@@ -42,6 +44,8 @@ public final class OrderedTree {
     }
     batch.put(rowKey, entry.encode());
     nodes.entryAdded();
+    addedEntries++;
+    addedBytes += key.length() + entry.value().length();
     return Optional.of(new NodeId(tree, countIn(key)));
   }
 
@@ -56,13 +60,16 @@ public final class OrderedTree {
     return path.leaf();
   }
 
-  /** Gives a key that is there another value. */
-  public void replace(Bytes key, EntryRow entry) {
+  /** Gives a key that has the value {@code old} another one. */
+  public void replace(Bytes key, Bytes old, EntryRow entry) {
+    addedBytes += entry.value().length() - old.length();
     batch.put(TreeRowKeys.entry(tree, key), entry.encode());
   }
 
-  /** Removes a key that is there. */
-  public void delete(Bytes key) {
+  /** Removes a key that is there as {@code old}. */
+  public void delete(Bytes key, EntryRow old) {
+    addedEntries--;
+    addedBytes -= key.length() + old.value().length();
     batch.delete(TreeRowKeys.entry(tree, key));
     nodes.entryRemoved();
     Descent path = nodes.reader().descend(key);
@@ -76,5 +83,19 @@ public final class OrderedTree {
 
   public void save() {
     nodes.save();
+  }
+
+  public long number() {
+    return tree;
+  }
+
+  /** How many entries this writer has added, less those that it has removed. */
+  public long addedEntries() {
+    return addedEntries;
+  }
+
+  /** The same for the bytes of keys and values. */
+  public long addedBytes() {
+    return addedBytes;
   }
 }

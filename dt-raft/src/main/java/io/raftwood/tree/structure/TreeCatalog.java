@@ -1,7 +1,9 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.slot.SlotRange;
+import io.raftwood.kv.row.TreeSize;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -38,13 +40,16 @@ public final class TreeCatalog {
   /**
    * Creates a tree, empty; there must be none of that name.
    *
-   * @param slot the slot that {@code id} belongs to
-   * @param revision the group's revision after the command
    * @return the tree's number, never used before
    */
-  public static long create(StorageBatch batch, TreeId id, int slot, Fanout fanout, long revision) {
-    long tree = TreeNumber.of(nextSequence(batch, slot), slot);
-    TreeRecord record = new TreeRecord(id, fanout, revision, TreeCounters.EMPTY);
+  public static long create(ApplyContext context, TreeId id, Fanout fanout) {
+    StorageBatch batch = context.batch();
+    int slot = id.slot(context.database());
+    // A slot's sequence would begin again when its database is flushed, or pinned elsewhere.
+    long sequence = context.database() == 0 ? nextSequence(batch, slot) : context.revision();
+    long tree = TreeNumber.of(sequence, slot);
+    TreeSize.begin(context, tree, id.name());
+    TreeRecord record = new TreeRecord(id, fanout, context.revision(), TreeCounters.EMPTY);
     batch.put(TreeRowKeys.name(id.name()), new TreeHandle(tree, 0).encode());
     batch.put(TreeRowKeys.tree(tree), record.encode());
     batch.put(TreeRowKeys.node(tree, TreeRecord.ROOT), new LeafRow(Bytes.EMPTY, 0).encode());
@@ -62,26 +67,29 @@ public final class TreeCatalog {
   }
 
   /** Removes a tree from the catalogue and asks for the purge of its rows. */
-  public static void drop(StorageBatch batch, TreeId id, long tree) {
+  public static void drop(ApplyContext context, TreeId id, long tree) {
+    StorageBatch batch = context.batch();
+    TreeSize.end(context, tree);
     batch.delete(TreeRowKeys.name(id.name()));
     batch.delete(TreeRowKeys.tree(tree));
     TreePurge.ask(batch, new NodeId(tree, TreePurge.WHOLE_TREE));
   }
 
   /**
-   * The trees of {@code slots} after {@code from} in byte order of their names.
+   * The group's own trees after {@code from} in byte order of their names.
    *
    * @param from exclusive; empty = from the first
    * @param limit at least 1
    */
-  public static TreeResult.Trees list(StorageView view, SlotRange slots, Bytes from, int limit) {
+  public static TreeResult.Trees list(
+      StorageView view, Ownership ownership, Bytes from, int limit) {
     KeyRange all = TreeRowKeys.names();
     KeyRange range =
         from.isEmpty() ? all : new KeyRange(TreeRowKeys.name(from).concat(Bytes.of(0)), all.to());
     List<TreeId> trees = new ArrayList<>();
     try (StorageCursor cursor = view.scan(range)) {
       while (cursor.next()) {
-        if (isOutside(slots, cursor.key())) {
+        if (isOutside(ownership, cursor.key(), cursor.value())) {
           continue;
         }
         if (trees.size() == limit) {
@@ -93,9 +101,18 @@ public final class TreeCatalog {
     return new TreeResult.Trees(trees, false);
   }
 
-  /** Whether the row with {@code key}, of any kind, is of none of {@code slots}. */
-  public static boolean isOutside(SlotRange slots, Bytes key) {
-    return !slots.contains(TreeRowKeys.slotOf(key));
+  /** Whether a row of any kind belongs to another group. */
+  public static boolean isOutside(Ownership ownership, Bytes key, Bytes value) {
+    int slot =
+        TreeRowKeys.isName(key)
+            ? TreeNumber.slotOf(TreeHandle.decode(value).tree())
+            : TreeRowKeys.slotOf(key);
+    return !owns(ownership, slot);
+  }
+
+  /** Whether the trees of {@code slot} are the group's, in the view of their database. */
+  static boolean owns(Ownership ownership, int slot) {
+    return ownership.slots().contains(ownership.rule().placement(slot));
   }
 
   public static TreeResult.Info info(StorageView view, long tree) {
@@ -104,12 +121,12 @@ public final class TreeCatalog {
         rootOf(tree), counters.rootLevel() + 1, counters.entries(), counters.nodes());
   }
 
-  /** About how many items a backup of {@code slots} has: tree nodes and entries. */
-  public static long items(StorageView view, SlotRange slots) {
+  /** About how many items a backup of the group has: tree nodes and entries. */
+  public static long items(StorageView view, Ownership ownership) {
     long items = 0;
     try (StorageCursor cursor = view.scan(TreeRowKeys.names())) {
       while (cursor.next()) {
-        if (isOutside(slots, cursor.key())) {
+        if (isOutside(ownership, cursor.key(), cursor.value())) {
           continue;
         }
         long tree = TreeHandle.decode(cursor.value()).tree();

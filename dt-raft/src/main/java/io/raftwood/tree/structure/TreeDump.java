@@ -4,12 +4,13 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.slot.SlotRange;
+import io.raftwood.slot.Ownership;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeId;
+import io.raftwood.tree.model.TreeNumber;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
@@ -17,14 +18,14 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Exports a group's trees as backup items: the slots' sequences, then tree by tree in byte order of
- * the names: its beginning, nodes, entries, properties, its end.
+ * Exports a group's trees of one database as backup items: the slots' sequences, then tree by tree
+ * in byte order of the names: its beginning, nodes, entries, properties, its end.
  *
  * @param view a consistent snapshot
- * @param slots the group's slots; rows of others may not be trimmed yet
+ * @param ownership the group's; rows of others may not be trimmed yet
  * @param sink takes an item and returns whether to stop after it
  */
-public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink) {
+public record TreeDump(StorageView view, Ownership ownership, Predicate<Bytes> sink) {
   private static final int SEQUENCES = 1;
   private static final int TREES = 2;
 
@@ -81,7 +82,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
         TreeRowKeys.sequences(),
         last,
         (key, value) ->
-            TreeCatalog.isOutside(slots, key)
+            TreeCatalog.isOutside(ownership, key, value)
                 ? Optional.empty()
                 : Optional.of(
                     new TreeItem.Sequence(TreeRowKeys.slotOf(key), TreeCatalog.number(value))),
@@ -90,7 +91,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
 
   private Optional<Bytes> trees(Cursor start) {
     Bytes name = start.name;
-    if (start.part != DONE && slots.contains(new TreeId(name).slot())) {
+    if (start.part != DONE) {
       Optional<Bytes> stop = tree(name, start.part, start.row);
       if (stop.isPresent()) {
         return stop;
@@ -110,7 +111,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
     Bytes from = name.isEmpty() ? all.from() : TreeRowKeys.name(name).concat(Bytes.of(0));
     try (StorageCursor names = view.scan(new KeyRange(from, all.to()))) {
       while (names.next()) {
-        if (!TreeCatalog.isOutside(slots, names.key())) {
+        if (!TreeCatalog.isOutside(ownership, names.key(), names.value())) {
           return Optional.of(TreeRowKeys.nameOf(names.key()));
         }
       }
@@ -120,7 +121,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
 
   private Optional<Bytes> tree(Bytes name, int part, Bytes row) {
     OptionalLong found = TreeCatalog.find(view, new TreeId(name));
-    if (found.isEmpty()) {
+    if (found.isEmpty() || !TreeCatalog.owns(ownership, TreeNumber.slotOf(found.getAsLong()))) {
       // The cursor is from another view, which still had the tree.
       return Optional.empty();
     }

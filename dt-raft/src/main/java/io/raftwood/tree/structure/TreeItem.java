@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * One part of a group's trees as backups and exports carry it; specified in {@code
  * docs/internals/formats}. Tags are never reused: 1 begin, 2 leaf, 3 inner node, 4 entry, 5
- * property, 6 end, 7 sequence.
+ * property, 6 end, 7 sequence, 8 the header of a {@link DatabaseTreeItem}.
  */
 public sealed interface TreeItem {
   int slot();
@@ -212,11 +212,6 @@ public sealed interface TreeItem {
     TreeItem item = read(reader, reader.u8());
     reader.expectEnd();
     return item;
-  }
-
-  /** Whether {@code item} begins or ends a tree. A group without trees may have other items. */
-  static boolean isTree(Bytes item) {
-    return decode(item) instanceof Tree;
   }
 
   private static TreeItem read(ByteReader reader, int tag) {

@@ -1,6 +1,8 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.TreeSize;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -37,14 +39,15 @@ public final class TreePurge {
    * Removes at most {@code limit} rows, or as many as hold {@link TreeLimits#PURGE_BYTES_MAX}, then
    * stores its progress: otherwise every purge would scan the tombstones again.
    */
-  public static TreeResult.Purged run(StorageBatch batch, int limit) {
+  public static TreeResult.Purged run(ApplyContext context, int limit) {
+    StorageBatch batch = context.batch();
     int removed = 0;
     try (StorageCursor cursor = batch.scan(TreeRowKeys.purges())) {
       while (cursor.next()) {
         if (removed == limit) {
           return new TreeResult.Purged(removed, true);
         }
-        Progress progress = purge(batch, cursor.key(), doneTo(cursor.value()), limit - removed);
+        Progress progress = purge(context, cursor.key(), doneTo(cursor.value()), limit - removed);
         removed += progress.removed;
         if (progress.lastRemoved.isPresent()) {
           Bytes last = progress.lastRemoved.get();
@@ -65,12 +68,18 @@ public final class TreePurge {
    */
   private record Progress(int removed, Optional<Bytes> lastRemoved) {}
 
-  private static Progress purge(StorageBatch batch, Bytes purgeKey, Bytes doneTo, int limit) {
+  private static Progress purge(ApplyContext context, Bytes purgeKey, Bytes doneTo, int limit) {
+    StorageBatch batch = context.batch();
+    NodeId purged = TreeRowKeys.purgedOf(purgeKey);
     int removed = 0;
     long bytes = 0;
-    for (KeyRange rows : rowsOf(TreeRowKeys.purgedOf(purgeKey))) {
+    for (KeyRange rows : rowsOf(purged)) {
       try (StorageCursor cursor = batch.scan(behind(doneTo, rows))) {
         while (cursor.next()) {
+          if (purged.node() != WHOLE_TREE) {
+            TreeSize.change(
+                context, purged.tree(), 0, -NodeProperties.bytes(cursor.key(), cursor.value()));
+          }
           batch.delete(cursor.key());
           removed++;
           bytes += cursor.value().length();

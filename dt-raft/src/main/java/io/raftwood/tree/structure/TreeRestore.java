@@ -1,6 +1,8 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.TreeSize;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.tree.model.NodeId;
 import java.util.Optional;
@@ -22,23 +24,39 @@ public final class TreeRestore {
     NAME_TAKEN
   }
 
-  public static Outcome put(StorageBatch batch, TreeItem item) {
+  public static Outcome put(ApplyContext context, TreeItem item) {
+    StorageBatch batch = context.batch();
     if (item instanceof TreeItem.Sequence sequence) {
       return put(batch, sequence);
     }
     if (item instanceof TreeItem.Tree tree) {
-      return put(batch, tree);
+      return put(context, tree);
     }
     if (item instanceof TreeItem.Entry entry) {
       Bytes row = new EntryRow(entry.version(), entry.value()).encode();
-      return put(batch, entry.tree(), TreeRowKeys.entry(entry.tree(), entry.key()), row);
+      Bytes key = TreeRowKeys.entry(entry.tree(), entry.key());
+      countIfNew(context, entry.tree(), key, 1, entry.key().length() + entry.value().length());
+      return put(batch, entry.tree(), key, row);
     }
     if (item instanceof TreeItem.Property property) {
       NodeId node = property.node();
       Bytes key = TreeRowKeys.property(node, property.name());
+      countIfNew(
+          context, node.tree(), key, 0, property.name().length() + property.value().length());
       return put(batch, node.tree(), key, NodeProperties.row(property.value()));
     }
     return putNode(batch, item);
+  }
+
+  /** A restore that is resumed sends some items again. */
+  private static void countIfNew(
+      ApplyContext context, long tree, Bytes key, int entries, int bytes) {
+    StorageBatch batch = context.batch();
+    if (context.database() != 0
+        && batch.get(TreeRowKeys.tree(tree)).isEmpty()
+        && batch.get(key).isEmpty()) {
+      TreeSize.change(context, tree, entries, bytes);
+    }
   }
 
   private static Outcome putNode(StorageBatch batch, TreeItem item) {
@@ -77,7 +95,8 @@ public final class TreeRestore {
     return Outcome.WRITTEN;
   }
 
-  private static Outcome put(StorageBatch batch, TreeItem.Tree tree) {
+  private static Outcome put(ApplyContext context, TreeItem.Tree tree) {
+    StorageBatch batch = context.batch();
     long number = tree.root().tree();
     if (batch.get(TreeRowKeys.tree(number)).isPresent()) {
       return Outcome.KEPT;
@@ -85,6 +104,7 @@ public final class TreeRestore {
     if (batch.get(TreeRowKeys.name(tree.id().name())).isPresent()) {
       return Outcome.NAME_TAKEN;
     }
+    TreeSize.begin(context, number, tree.id().name());
     if (tree.whole()) {
       TreeRecord record = new TreeRecord(tree.id(), tree.fanout(), tree.created(), tree.counters());
       TreeHandle place = new TreeHandle(number, tree.counters().structure());

@@ -10,8 +10,8 @@ import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeNumber;
 
 /**
- * The row keys of trees. Pure functions. Every key determines its slot, through the tree's number,
- * the hash of its name, or directly.
+ * The row keys of trees. Pure functions. Every key but a name's determines its slot, through the
+ * tree's number or directly.
  */
 final class TreeRowKeys {
   private static final int NAME = 1;
@@ -108,13 +108,14 @@ final class TreeRowKeys {
     return KeyRange.prefix(start(2, SEQUENCE).toBytes());
   }
 
-  /** The slot that a row of any kind belongs to. */
+  static boolean isName(Bytes key) {
+    return key.at(1) == NAME;
+  }
+
+  /** The slot that a row belongs to, unless it is a name's. */
   static int slotOf(Bytes key) {
-    return switch (key.at(1)) {
-      case NAME -> new TreeId(nameOf(key)).slot();
-      case SEQUENCE -> new ByteReader(key.slice(2)).u16();
-      default -> TreeNumber.slotOf(new ByteReader(key.slice(2)).u64());
-    };
+    ByteReader reader = new ByteReader(key.slice(2));
+    return key.at(1) == SEQUENCE ? reader.u16() : TreeNumber.slotOf(reader.u64());
   }
 
   /** The node in the key of a node's or property's row. */

@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TotalDecoder;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageException;
 import io.raftwood.tree.model.Fanout;
@@ -69,7 +70,7 @@ class TreeRowsTest {
   void rowsThatNoRecordHoldsAreWrittenInTheirForm() {
     InMemoryTablet tablet = new InMemoryTablet("g");
     StorageBatch batch = tablet.newBatch();
-    long tree = TreeCatalog.create(batch, TreeId.of("t"), 116, Fanout.DEFAULT, 5);
+    long tree = TreeCatalog.create(new ApplyContext(batch, 5, 0), TreeId.of("t"), Fanout.DEFAULT);
     NodeProperties.put(batch, NODE, KEY, VALUE);
     TreePurge.ask(batch, NODE);
     assertThat(tree).isEqualTo(TREE);

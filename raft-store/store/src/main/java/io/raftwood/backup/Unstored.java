@@ -22,8 +22,8 @@ public record Unstored(long digest, boolean deferred) {
     return new ByteReader(Bytes.wrap(digest.digest(name.unsafeArray()))).u64();
   }
 
-  public static long ofTable(Bytes name) {
-    return ofKey(TABLES, name);
+  public static long ofTable(int database, Bytes name) {
+    return ofKey(TABLES - database, name);
   }
 
   void write(ByteWriter writer) {

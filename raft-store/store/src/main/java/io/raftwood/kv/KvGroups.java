@@ -9,6 +9,7 @@ import io.raftwood.slot.SlotRange;
 import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -38,7 +39,10 @@ public interface KvGroups {
     }
   }
 
-  /** All groups by ascending slots, without gap; empty while the cluster map is not known. */
+  /**
+   * The groups by ascending slots; empty while the cluster map is not known. They have no gap,
+   * except in the view of a pinned database.
+   */
   List<Group> groups();
 
   /**
@@ -54,6 +58,17 @@ public interface KvGroups {
    */
   default SlotRule nextRule() {
     return rule();
+  }
+
+  /**
+   * Those of {@code groups} that can hold data of {@code database}. A pinned one depends on no
+   * other group than its own, unless its pin is about to change from {@code rule} to {@code next}.
+   */
+  static List<Group> holding(int database, List<Group> groups, SlotRule rule, SlotRule next) {
+    OptionalInt pin = rule.pinOf(database);
+    return pin.isPresent() && pin.equals(next.pinOf(database))
+        ? groups.stream().filter(group -> group.slots().contains(pin.getAsInt())).toList()
+        : groups;
   }
 
   /** The group of {@code key}; empty while the cluster map is not known. */

@@ -13,8 +13,20 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicatedKvGroups implements KvGroups {
   private final Client client;
 
+  private final int database;
+
   public ReplicatedKvGroups(Client client) {
+    this(client, 0);
+  }
+
+  private ReplicatedKvGroups(Client client, int database) {
     this.client = client;
+    this.database = database;
+  }
+
+  /** The view of one database: the groups that hold it, its rule, and its records. */
+  public KvGroups in(int number) {
+    return new ReplicatedKvGroups(client, number);
   }
 
   /** Knows the cluster map and brings encoded queries to a group (see {@code routing}). */
@@ -50,17 +62,24 @@ public final class ReplicatedKvGroups implements KvGroups {
 
   @Override
   public List<Group> groups() {
-    return client.groups();
+    return database == 0
+        ? client.groups()
+        : KvGroups.holding(database, client.groups(), client.rule(), client.nextRule());
   }
 
   @Override
   public SlotRule rule() {
-    return client.rule();
+    return within(client.rule());
   }
 
   @Override
   public SlotRule nextRule() {
-    return client.nextRule();
+    return within(client.nextRule());
+  }
+
+  /** Database 0 has no pin, so its view is also that of all databases, with their pins. */
+  private SlotRule within(SlotRule rule) {
+    return database == 0 ? rule : rule.in(database);
   }
 
   @Override
@@ -87,7 +106,7 @@ public final class ReplicatedKvGroups implements KvGroups {
         .thenApply(ReplicatedKvStore::decode);
   }
 
-  private static Query encode(KvQuery query) {
-    return new Query(Family.KV.id(), KvQueryCodec.encode(query));
+  private Query encode(KvQuery query) {
+    return DatabasePayload.wrap(database, new Query(Family.KV.id(), KvQueryCodec.encode(query)));
   }
 }

@@ -115,7 +115,10 @@ public enum Feature {
   /** The meta group remembers the names of removed users. */
   REMOVED_USERS(10),
   /** Nodes tell each other whether they keep history, before a change that would end it. */
-  HISTORY_GUARD(10);
+  HISTORY_GUARD(10),
+
+  /** Databases 1 to 15 hold the tables, trees and cache entries of HTTP clients. */
+  HTTP_DATABASES(10);
 
   private final int level;
 

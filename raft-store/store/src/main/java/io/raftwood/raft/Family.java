@@ -23,6 +23,12 @@ public enum Family {
   MEASUREMENT(15),
   BACKUP_STATUS(19),
   KEY_LIMIT(20),
+
+  /** {@link #KV} in a database other than 0. */
+  DATABASE_KV(21),
+
+  /** {@link #TREE} in a database other than 0. */
+  DATABASE_TREE(22),
   IF_CACHED(252),
   STAMP(253),
   TRANSACTION(254),

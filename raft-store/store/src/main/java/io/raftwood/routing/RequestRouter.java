@@ -194,7 +194,7 @@ public final class RequestRouter implements GroupClient, Transactions {
     SlotSpan span = new SlotSpan();
     for (Supplier<Optional<String>> owner : owners) {
       if (owner instanceof Owner ofKey) {
-        span.add(0, ofKey.key());
+        span.add(ofKey.key());
       }
     }
     locator.together(command, span);

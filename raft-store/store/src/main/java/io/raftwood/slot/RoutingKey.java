@@ -11,6 +11,11 @@ public interface RoutingKey {
    */
   int placement(SlotRule rule);
 
+  /** This key for a request in {@code database}, which may be pinned. */
+  default RoutingKey in(int database) {
+    return database == 0 ? this : new KeyInDatabase(database, this);
+  }
+
   /** The name of a key, an object or a sorted set's table. */
   static RoutingKey of(Bytes name) {
     return rule -> rule.slotOf(name);

@@ -117,6 +117,11 @@ public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
     return pinOf(0);
   }
 
+  /** The slot that places what has the fixed {@code slot}, as a tree has, unless it is pinned. */
+  public int placement(int slot) {
+    return pin().orElse(slot);
+  }
+
   /** The slot that places the key or table {@code name}. */
   public int slotOf(Bytes name) {
     return slotOf(0, name);

@@ -18,6 +18,11 @@ public final class SlotSpan {
     Arrays.fill(lowest, Slot.COUNT);
   }
 
+  /** Extends the span to include a key of database 0, or one from {@link RoutingKey#in}. */
+  public void add(RoutingKey key) {
+    add(key instanceof KeyInDatabase other ? other.database() : 0, key);
+  }
+
   /** Extends the span to include {@code key} of {@code database}. */
   public void add(int database, RoutingKey key) {
     databases |= 1 << database;

@@ -41,7 +41,7 @@ public enum Keyspace {
   ELEMENT(15),
   /** Texts of Lua scripts by SHA-1, and their order; libraries of functions. */
   SCRIPT(16),
-  /** Redis databases from 1: the number, then the key that the row has in database 0. */
+  /** Databases from 1: the number, then the key that the row has in database 0. */
   DATABASE(17),
   /** Elements popped by blocking commands, kept until their clients have them. */
   RECEIPT(18),

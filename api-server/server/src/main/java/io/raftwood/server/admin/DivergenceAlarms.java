@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * shown as alarms until the records are found equal again, a check finds the group's replicas
  * equal, or one of the two nodes has a new incarnation. Lost with the process. Thread-safe.
  */
-public final class DivergenceAlarms implements DivergenceListener {
+public final class DivergenceAlarms {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceAlarms.class);
   private static final int RECORDS_MAX = 1_000;
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -56,15 +56,24 @@ public final class DivergenceAlarms implements DivergenceListener {
             .register(registry);
   }
 
-  @Override
-  public void agreed(String group, RecordId id) {
-    if (!open.isEmpty()) {
-      open.remove(key(group, id));
-    }
+  /** The listener for the comparisons in {@code database}. */
+  public DivergenceListener in(int database) {
+    return new DivergenceListener() {
+      @Override
+      public void agreed(String group, RecordId id) {
+        if (!open.isEmpty()) {
+          open.remove(key(group, database, id));
+        }
+      }
+
+      @Override
+      public void diverged(RecordId id, Comparison.Diverged found) {
+        raise(database, id, found);
+      }
+    };
   }
 
-  @Override
-  public void diverged(RecordId id, Comparison.Diverged found) {
+  private void raise(int database, RecordId id, Comparison.Diverged found) {
     counter.labelValues(found.group()).inc();
     String first = found.first().node();
     String second = found.second().node();
@@ -72,9 +81,9 @@ public final class DivergenceAlarms implements DivergenceListener {
     Open alarm =
         new Open(found.group(), index, first, incarnation(first), second, incarnation(second));
     if (open.size() < RECORDS_MAX) {
-      open.put(key(found.group(), id), alarm);
+      open.put(key(found.group(), database, id), alarm);
     }
-    log(id, found);
+    log(shown(id) + (database == 0 ? "" : " of database " + database), found);
   }
 
   /** Clears the alarms of {@code group} up to {@code index}, at which its replicas were equal. */
@@ -110,7 +119,7 @@ public final class DivergenceAlarms implements DivergenceListener {
     return cluster.node(node).map(NodeRecord::incarnation).orElse("");
   }
 
-  private synchronized void log(RecordId id, Comparison.Diverged found) {
+  private synchronized void log(String record, Comparison.Diverged found) {
     long now = nanoClock.getAsLong();
     if (saidBefore && now - quietUntil < 0) {
       unsaid++;
@@ -122,7 +131,7 @@ public final class DivergenceAlarms implements DivergenceListener {
         found.group(),
         found.first().node(),
         found.second().node(),
-        shown(id),
+        record,
         shown(found.first()),
         shown(found.second()),
         unsaid == 0 ? "" : " (and " + unsaid + " more since the last such line)");
@@ -159,11 +168,11 @@ public final class DivergenceAlarms implements DivergenceListener {
   }
 
   /** A digest, so that the key is small however large the record's name is. */
-  private static String key(String group, RecordId id) {
+  private static String key(String group, int database, RecordId id) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       byte[] bytes = KvQueryCodec.encode(new KvQuery.Observe(id)).unsafeArray();
-      return group + " " + HexFormat.of().formatHex(digest.digest(bytes));
+      return group + " " + database + " " + HexFormat.of().formatHex(digest.digest(bytes));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     }

@@ -43,6 +43,9 @@ public enum Outcome {
    * detail names both.
    */
   MISSPELLED_GUARD,
+
+  /** A request names a database that it cannot be in; the detail says why. */
+  WRONG_DATABASE,
   /** A parameter or header is over its limit; the detail names it. */
   TOO_LONG,
   /** A member in the body is over its limit. */

@@ -12,7 +12,7 @@ import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.redis.rdb.RdbWriter;
 import io.raftwood.server.redis.command.SyncCommands;
 import io.raftwood.server.redis.command.SyncReply;
-import io.raftwood.tree.structure.TreeItem;
+import io.raftwood.tree.structure.DatabaseTreeItem;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -112,7 +112,7 @@ public record ClusterRdb(
       }
       trees |=
           views.page(group, Family.TREE.id(), Bytes.EMPTY).items().stream()
-              .anyMatch(TreeItem::isTree);
+              .anyMatch(DatabaseTreeItem::isTree);
     }
     return writer.finish(trees);
   }

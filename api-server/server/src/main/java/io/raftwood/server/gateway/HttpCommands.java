@@ -51,7 +51,7 @@ public record HttpCommands(int database, boolean readOnly, OptionalLong revision
       throw malformed(IdempotencyKey.HEADER);
     }
     return new HttpCommands(
-        RedisKeysHandler.database(call.query()),
+        RedisKeysHandler.database(call, call.query()),
         PARAMETERS.flag(call.query(), "readonly", false),
         PARAMETERS.signed64(call.query(), "revision"),
         call.body());

@@ -11,17 +11,19 @@ import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.CrossSiteGuard;
+import io.raftwood.server.http.call.DatabaseRoutes;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.hustdb.KvHandler;
 import io.raftwood.server.http.hustdb.RecordRequests;
 import io.raftwood.top.RequestSampler;
 import io.undertow.server.HttpServerExchange;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -36,7 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 record HttpContext(
     HttpSettings settings,
-    Routes routes,
+    DatabaseRoutes routes,
     OutcomeTable table,
     Responder responder,
     ByteBudget budget,
@@ -56,7 +58,8 @@ record HttpContext(
   HttpContext forRecords(KvStore records, SyncStatus sync, SharedContext shared) {
     return new HttpContext(
         settings,
-        new Routes(new KvHandler(new RecordRequests(records, sync, settings)).routes()),
+        new DatabaseRoutes(
+            new KvHandler(new RecordRequests(records, sync, settings)).routes(), List.of()),
         table,
         responder,
         shared.budget(),
@@ -70,12 +73,18 @@ record HttpContext(
         shared.draining());
   }
 
-  /** The route for {@code path}, or one that rejects the request's method. */
+  /** The route for {@code path}, or one that rejects the request's method or database. */
   Route route(HttpServerExchange exchange, String path) {
     if (RequestHead.refusesMethod(exchange)) {
       return Route.none(Outcome.METHOD_NOT_ALLOWED).refusing(NO_TRACE);
     }
-    Route found = routes.find(path);
+    Optional<String> login = AccessControl.takeDatabase(exchange);
+    Route found = routes.find(path, login);
+    if (login.isPresent() && !access.isOn()) {
+      // An older node would ignore this login, and use database 0.
+      return DatabaseRoutes.refusing(
+          found, "a login chooses one only with auth.enabled, use /db/N/");
+    }
     boolean strictly = settings.dialect().strict() && found.family() == OutcomeGroup.READ;
     if (strictly && !RequestHead.isOriginals(exchange)) {
       return found.refusing(Reply.of(Outcome.NOT_FOUND));

@@ -20,10 +20,10 @@ import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.CrossSiteGuard;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.DatabaseRoutes;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.framing.RequestConduit;
 import io.undertow.UndertowOptions;
 import io.undertow.connector.ByteBufferPool;
@@ -257,7 +257,7 @@ public final class HttpEndpoint {
         "raftwood_client_memory_max_bytes", "Heap for requests and replies.", account::limit);
   }
 
-  Routes routes() {
+  DatabaseRoutes routes() {
     return context.routes();
   }
 

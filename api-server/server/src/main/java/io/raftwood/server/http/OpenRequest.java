@@ -29,6 +29,7 @@ import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http.HttpContinue;
 import io.undertow.util.Methods;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -131,7 +132,8 @@ final class OpenRequest
       judged(foreign.get());
       return;
     }
-    CompletableFuture<Reply> verdict = context.access().verdict(route.access(), exchange, id);
+    CompletableFuture<Reply> verdict =
+        context.access().verdict(route.permission(route.access()), exchange, id);
     if (verdict.isDone()) {
       judged(verdict.join());
     } else {
@@ -193,7 +195,7 @@ final class OpenRequest
 
   @Override
   public Optional<Reply> revocation() {
-    return context.access().revocation(route.access(), exchange);
+    return context.access().revocation(route.permission(route.access()), exchange);
   }
 
   private void ask() {
@@ -218,6 +220,11 @@ final class OpenRequest
   @Override
   public String operation() {
     return route.operation();
+  }
+
+  @Override
+  public OptionalInt namedDatabase() {
+    return route.database();
   }
 
   @Override
@@ -270,7 +277,8 @@ final class OpenRequest
 
   @Override
   public CompletableFuture<Reply> verdict(Access access) {
-    CompletableFuture<Reply> verdict = context.access().verdictOnPart(access, exchange, id);
+    CompletableFuture<Reply> verdict =
+        context.access().verdictOnPart(route.permission(access), exchange, id);
     Executor where = verdict.isDone() ? Runnable::run : thread.executor();
     verdict.thenAcceptAsync(reply -> usage.logIfDenied(reply.outcome()), where);
     return verdict;

@@ -42,6 +42,7 @@ final class RequestUsage {
 
   void routed(Route route, RawQuery query) {
     operation = route.operation();
+    database = route.database().orElse(0);
     if (AuditedRequest.covers(route)) {
       audited =
           Optional.of(
@@ -92,7 +93,7 @@ final class RequestUsage {
   void uses(Subject.Kind kind, Bytes name) {
     keys++;
     if (keys == 1 || ThreadLocalRandom.current().nextInt(keys) == 0) {
-      key = new Subject(kind, 0, name);
+      key = new Subject(kind, database, name);
     }
   }
 
@@ -133,7 +134,7 @@ final class RequestUsage {
     return switch (route.family()) {
       case ADMIN, CONSOLE, INFO, NONE, SERVICE, SYNC, TABLE ->
           new Requester("admin", user, Subject.NO_DATABASE);
-      case TREE, TREE_READ -> new Requester("dt", user, 0);
+      case TREE, TREE_READ -> new Requester("dt", user, database);
       default -> new Requester("hustdb", user, database);
     };
   }

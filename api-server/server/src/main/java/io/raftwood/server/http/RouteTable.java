@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.access.PasswordWork;
 import io.raftwood.server.client.port.SharedContext;
@@ -35,11 +36,11 @@ import io.raftwood.server.http.admin.WhoAmIHandler;
 import io.raftwood.server.http.batch.BatchHandler;
 import io.raftwood.server.http.batch.TransactionHandler;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.DatabaseRoutes;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.console.ConsoleFiles;
 import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
@@ -68,70 +69,100 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Lists the routes of all handlers. */
 record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
   /** All routes; {@code redis} serves {@code POST /redis}. */
-  Routes routes(
+  DatabaseRoutes routes(
       OutcomeTable table,
       HttpMetrics metrics,
       PasswordWork passwords,
       Consumer<ApiExchange> redis,
       PrometheusRegistry registry) {
-    HttpSettings settings = shared.settings();
-    List<Route> routes = new ArrayList<>(records());
-    routes.addAll(trees());
-    routes.addAll(new CacheHandler(new CacheRequests(stores.cache(), settings.dialect())).routes());
-    routes.addAll(new SyncHandler(admin.sync()).routes());
-    routes.addAll(new InfoHandler(admin).routes());
-    routes.addAll(new ServiceHandler(admin, registry, shared::isLeaving).routes());
-    routes.addAll(administration(passwords));
-    routes.addAll(new ConsoleFiles().routes());
-    List<Route> nested = List.copyOf(routes);
-    BooleanSupplier crowded = () -> !shared.replies().hasCapacity(1);
-    routes.addAll(new BatchHandler(nested, stores.bundles(), table, metrics, crowded).routes());
-    routes.addAll(
-        new TransactionHandler(nested, stores.transactions(), table, metrics, crowded).routes());
-    routes.addAll(
-        new RedisKeysHandler(stores.redis(), stores.bundles(), shared.longReads()).routes());
-    routes.add(new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", redis));
-    routes.addAll(
-        new WatchHandler(
-                stores.changes(),
-                stores.events(),
-                stores.groups(),
-                stores.cache().store(),
-                settings,
-                shared.budget().account(),
-                registry)
-            .routes());
-    return new Routes(routes);
+    // One handler serves all databases. hustdb's clients ask about the cluster below their base
+    // URL.
+    List<Route> common =
+        concat(
+            new SyncHandler(admin.sync()).routes(),
+            new InfoHandler(admin).routes(),
+            new SlotTableHandler(admin, shared.settings()).routes(),
+            new RedisKeysHandler(stores.redis(), stores.bundles(), shared.longReads()).routes(),
+            List.of(new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", redis)));
+    List<List<Route>> byDatabase =
+        IntStream.range(0, KvLimits.DATABASES)
+            .mapToObj(database -> concat(data(database, table, metrics), common))
+            .toList();
+    List<Route> plain =
+        concat(
+            byDatabase.getFirst(),
+            watches(registry),
+            new ServiceHandler(admin, registry, shared::isLeaving).routes(),
+            administration(passwords),
+            new ConsoleFiles().routes());
+    return new DatabaseRoutes(plain, byDatabase);
   }
 
-  private List<Route> records() {
+  private List<Route> data(int database, OutcomeTable table, HttpMetrics metrics) {
+    DatabaseStores own = stores.databases().apply(database);
+    List<Route> calls =
+        checkingDatabase(concat(records(own), trees(own), database == 0 ? cache() : List.of()));
+    BooleanSupplier crowded = () -> !shared.replies().hasCapacity(1);
+    List<Route> batches =
+        concat(
+            new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes(),
+            new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
+    return concat(calls, checkingDatabase(batches));
+  }
+
+  /** Strict mode ignores unknown parameters where the original does. */
+  private List<Route> checkingDatabase(List<Route> routes) {
+    boolean strict = shared.settings().dialect().strict();
+    return routes.stream()
+        .map(route -> strict && route.family().ofHustdb() ? route : route.checkingDatabase())
+        .toList();
+  }
+
+  private List<Route> records(DatabaseStores own) {
     HttpSettings settings = shared.settings();
-    RecordRequests requests = new RecordRequests(stores.records(), admin.sync(), settings);
+    RecordRequests requests = new RecordRequests(own.records(), admin.sync(), settings);
     return concat(
         new KvHandler(requests).routes(),
         new HashHandler(requests).routes(),
         new SetHandler(requests).routes(),
         new SortedSetHandler(requests).routes(),
         new ScoreRangeHandler(requests).routes(),
-        new CompareHandler(stores.compare(), requests).routes(),
-        new PeerHandler(stores.groups(), shared.longReads(), settings.dialect()).routes(),
-        new ScanHandler(stores.groups(), shared.longReads(), settings).routes(),
-        new RangeHandler(stores.groups(), shared.longReads(), settings).routes());
+        new CompareHandler(own.compare(), requests).routes(),
+        new PeerHandler(own.groups(), shared.longReads(), settings.dialect()).routes(),
+        new ScanHandler(own.groups(), shared.longReads(), settings).routes(),
+        new RangeHandler(own.groups(), shared.longReads(), settings).routes());
   }
 
-  private List<Route> trees() {
+  private List<Route> trees(DatabaseStores own) {
     TreeRequests requests =
-        new TreeRequests(
-            stores.trees(), stores.groups(), shared.longReads(), shared.settings().trees());
+        new TreeRequests(own.trees(), own.groups(), shared.longReads(), shared.settings().trees());
     return concat(
         new TreeHandler(requests).routes(),
         new TreeNodeHandler(requests).routes(),
         new TreeExtensionHandler(requests).routes(),
         new TreeLoadHandler(requests).routes());
+  }
+
+  private List<Route> cache() {
+    return new CacheHandler(new CacheRequests(stores.cache(), shared.settings().dialect()))
+        .routes();
+  }
+
+  private List<Route> watches(PrometheusRegistry registry) {
+    return new WatchHandler(
+            stores.changes(),
+            stores.events(),
+            stores.groups(),
+            stores.cache().store(),
+            shared.settings(),
+            shared.budget().account(),
+            registry)
+        .routes();
   }
 
   private List<Route> administration(PasswordWork passwords) {
@@ -164,7 +195,6 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
                 new SizeScans(stores.redis(), stores.bundles(), shared.budget()),
                 longReads)
             .routes(),
-        new SlotTableHandler(admin, shared.settings()).routes(),
         new UserHandler(admin, passwords, access, shared.access().check().oldPasswords()).routes(),
         new WhoAmIHandler(shared.access()).routes());
   }

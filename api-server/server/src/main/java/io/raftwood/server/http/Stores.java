@@ -2,23 +2,18 @@ package io.raftwood.server.http;
 
 import io.raftwood.backup.Backups;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.KvStore;
-import io.raftwood.kv.compare.CompareStore;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.redis.store.GroupStore;
 import io.raftwood.server.http.hustdb.CacheService;
-import io.raftwood.tree.TreeStore;
 import io.raftwood.watch.ChangeFeed;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
  * The stores behind the endpoints.
  *
- * @param records keys, hashes, sets, sorted sets
- * @param compare compares a record on two replicas
- * @param groups operations that span several slots
- * @param trees DT's trees
+ * @param databases makes the stores of a database
  * @param cache the in-memory cache
  * @param backups backup and restore of whole groups
  * @param bundles creates the bundle that carries a batch's commands
@@ -28,14 +23,16 @@ import java.util.function.Supplier;
  * @param redis keys and objects as Redis clients see them
  */
 public record Stores(
-    KvStore records,
-    CompareStore compare,
-    KvGroups groups,
-    TreeStore trees,
+    IntFunction<DatabaseStores> databases,
     CacheService cache,
     Backups backups,
     Supplier<Bundle> bundles,
     Transactions transactions,
     ChangeFeed changes,
     ChangeFeed events,
-    GroupStore redis) {}
+    GroupStore redis) {
+  /** All groups, with the rule for all databases. Their queries are for database 0. */
+  public KvGroups groups() {
+    return databases.apply(0).groups();
+  }
+}

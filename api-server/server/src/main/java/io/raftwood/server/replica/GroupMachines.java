@@ -7,6 +7,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.machine.GuardMachine;
 import io.raftwood.cluster.machine.LimitMachine;
+import io.raftwood.kv.machine.DatabaseMachine;
 import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KeyLimitMachine;
@@ -101,6 +102,7 @@ public record GroupMachines(
   private static List<Machine> ofData(KvMachine records, RedisMachine redis, TreeMachine trees) {
     return List.of(
         records,
+        new DatabaseMachine(records),
         redis,
         new FlushMachine(),
         new EvictionMachine(),
@@ -108,6 +110,7 @@ public record GroupMachines(
         new KeyLimitMachine(),
         new SubscriptionMachine(),
         trees,
+        new DatabaseMachine(trees),
         new SweepMachine(TRIMS),
         new RestoreMachine(ARCHIVES));
   }

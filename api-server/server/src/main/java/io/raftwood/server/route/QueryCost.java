@@ -1,5 +1,6 @@
 package io.raftwood.server.route;
 
+import io.raftwood.kv.DatabasePayload;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
@@ -13,7 +14,8 @@ public final class QueryCost {
   private QueryCost() {}
 
   /** Whether {@code query} may take milliseconds or more. */
-  public static boolean isLong(Query query) {
+  public static boolean isLong(Query sent) {
+    Query query = DatabasePayload.unwrap(sent);
     return query.family() == Family.KV.id() && KvQueryCodec.isLong(query.payload())
         || query.family() == Family.SWEEP.id()
         || query.family() == Family.TRANSACTION.id()

@@ -37,23 +37,23 @@ class DivergenceAlarmsTest {
   @Test
   void standUntilTheRecordsAgree() {
     assertThat(alarms.alarms()).isEmpty();
-    alarms.agreed(GROUP, ONE);
-    alarms.diverged(ONE, found());
-    alarms.diverged(TWO, found());
-    alarms.diverged(TWO, found());
+    alarms.in(0).agreed(GROUP, ONE);
+    alarms.in(0).diverged(ONE, found());
+    alarms.in(0).diverged(TWO, found());
+    alarms.in(0).diverged(TWO, found());
     assertThat(alarms.alarms()).containsExactly(BOTH);
-    alarms.agreed(GROUP, ONE);
+    alarms.in(0).agreed(GROUP, ONE);
     assertThat(alarms.alarms())
         .extracting(Alarm::detail)
         .containsExactly("n1 and n2 hold different copies of 1 record");
-    alarms.agreed(GROUP, TWO);
+    alarms.in(0).agreed(GROUP, TWO);
     assertThat(alarms.alarms()).isEmpty();
     assertThat(counted()).isEqualTo(3);
   }
 
   @Test
   void standUntilACheckFindsTheGroupEqual() {
-    alarms.diverged(ONE, found());
+    alarms.in(0).diverged(ONE, found());
     alarms.equal("data-1", 10);
     assertThat(alarms.alarms()).hasSize(1);
     alarms.equal(GROUP, 9);
@@ -62,14 +62,14 @@ class DivergenceAlarmsTest {
 
   @Test
   void outlastACheckOfAnEarlierState() {
-    alarms.diverged(ONE, found());
+    alarms.in(0).diverged(ONE, found());
     alarms.equal(GROUP, 8);
     assertThat(alarms.alarms()).hasSize(1);
   }
 
   @Test
   void standUntilOneOfTheNodesIsReplaced() {
-    alarms.diverged(ONE, found());
+    alarms.in(0).diverged(ONE, found());
     map(2, "a");
     assertThat(alarms.alarms()).hasSize(1);
     map(3, "b");

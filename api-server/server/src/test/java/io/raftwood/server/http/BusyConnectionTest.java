@@ -60,12 +60,10 @@ class BusyConnectionTest {
     private int getsBeforePut;
 
     synchronized Stores between(Stores stores) {
-      store = stores.records();
+      DatabaseStores usual = stores.databases().apply(0);
+      store = usual.records();
       return new Stores(
-          this,
-          stores.compare(),
-          stores.groups(),
-          stores.trees(),
+          _ -> new DatabaseStores(this, usual.compare(), usual.groups(), usual.trees()),
           stores.cache(),
           stores.backups(),
           stores.bundles(),

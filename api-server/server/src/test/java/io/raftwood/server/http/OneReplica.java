@@ -3,8 +3,10 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.kv.DatabaseGroupClient;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.kv.machine.DatabaseMachine;
 import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.redis.DatabaseLimit;
@@ -47,7 +49,13 @@ final class OneReplica implements GroupClient, Transactions {
       new ReplicaState(
           "data-0",
           new InMemoryTablets(),
-          List.of(new KvMachine(), new TreeMachine(), new RedisMachine(), new KeyLimitMachine()),
+          List.of(
+              new KvMachine(),
+              new DatabaseMachine(new KvMachine()),
+              new TreeMachine(),
+              new DatabaseMachine(new TreeMachine()),
+              new RedisMachine(),
+              new KeyLimitMachine()),
           new BarrierHashes(Runnable::run));
   private long index;
 
@@ -78,10 +86,12 @@ final class OneReplica implements GroupClient, Transactions {
   /** {@code stores} with records, trees and transactions here. */
   Stores in(Stores stores) {
     return new Stores(
-        new ReplicatedKvStore(this),
-        stores.compare(),
-        stores.groups(),
-        new ReplicatedTreeStore(this),
+        database ->
+            new DatabaseStores(
+                new ReplicatedKvStore(DatabaseGroupClient.of(database, this)),
+                stores.databases().apply(database).compare(),
+                stores.groups(),
+                new ReplicatedTreeStore(database, this)),
         stores.cache(),
         stores.backups(),
         stores.bundles(),

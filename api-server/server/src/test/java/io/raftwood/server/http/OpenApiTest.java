@@ -24,7 +24,7 @@ class OpenApiTest {
       Map<String, String> served = new TreeMap<>();
       Map<String, String> described = new TreeMap<>();
       JSONObject paths = JSON.parseObject(text).getJSONObject("paths");
-      for (Route route : server.endpoint.routes().all()) {
+      for (Route route : server.endpoint.routes().plain().all()) {
         if (!route.path().startsWith("/console/")) {
           served.put(route.path(), served(route));
         }

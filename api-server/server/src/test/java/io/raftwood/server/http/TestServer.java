@@ -67,10 +67,9 @@ public final class TestServer implements AutoCloseable {
             settings.build(),
             choice.apply(
                 new Stores(
-                    store,
-                    new ReplicatedCompareStore(groups, divergences),
-                    groups,
-                    trees,
+                    _ ->
+                        new DatabaseStores(
+                            store, new ReplicatedCompareStore(groups, divergences), groups, trees),
                     new CacheService(cache, cache::lagging),
                     backups.backups(),
                     () -> bundle,
@@ -163,7 +162,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   public Collection<Route> routes() {
-    return endpoint.routes().all();
+    return endpoint.routes().plain().all();
   }
 
   /** What ports of other protocols share. */

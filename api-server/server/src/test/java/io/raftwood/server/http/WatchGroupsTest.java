@@ -228,11 +228,9 @@ class WatchGroupsTest {
   }
 
   static Stores in(Stores usual, KvGroups groups, NodeChanges changes) {
+    DatabaseStores first = usual.databases().apply(0);
     return new Stores(
-        usual.records(),
-        usual.compare(),
-        groups,
-        usual.trees(),
+        _ -> new DatabaseStores(first.records(), first.compare(), groups, first.trees()),
         usual.cache(),
         usual.backups(),
         usual.bundles(),

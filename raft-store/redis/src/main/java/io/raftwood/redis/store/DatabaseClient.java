@@ -15,7 +15,6 @@ import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.slot.RoutingKey;
 import io.raftwood.slot.SlotRule;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /** A view of the groups that directs listings to one database. */
@@ -41,14 +40,9 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
     return client.read(key, new Query(Family.REDIS.id(), wrapped), options);
   }
 
-  /** A pinned database depends on no other group, unless its pin is about to change. */
   @Override
   public List<Group> groups() {
-    List<Group> groups = all.groups();
-    OptionalInt pin = all.rule().pinOf(database);
-    return pin.isPresent() && pin.equals(all.nextRule().pinOf(database))
-        ? groups.stream().filter(group -> group.slots().contains(pin.getAsInt())).toList()
-        : groups;
+    return KvGroups.holding(database, all.groups(), all.rule(), all.nextRule());
   }
 
   @Override

@@ -13,7 +13,9 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicatedCompareStore implements CompareStore {
   private final KvGroups groups;
   private final DivergenceListener listener;
-  private final ByteBudget copies = new ByteBudget(MemoryPlan.COMPARED_VALUES.bytes());
+
+  /** The stores of all databases share it. */
+  private static final ByteBudget COPIES = new ByteBudget(MemoryPlan.COMPARED_VALUES.bytes());
 
   public ReplicatedCompareStore(KvGroups groups, DivergenceListener listener) {
     this.groups = groups;
@@ -31,7 +33,7 @@ public final class ReplicatedCompareStore implements CompareStore {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    CopyMemory memory = new CopyMemory(copies);
+    CopyMemory memory = new CopyMemory(COPIES);
     return new ComparisonRun(groups, owner.get(), id, options, memory)
         .run()
         .whenComplete((found, failure) -> memory.release())

@@ -9,7 +9,6 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.EventName;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
@@ -37,7 +36,6 @@ import io.raftwood.slot.Slot;
 import io.raftwood.slot.SlotRange;
 import io.raftwood.slot.SlotRule;
 import io.raftwood.storage.KeyRange;
-import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
@@ -97,7 +95,7 @@ public final class RecordArchive implements Archive {
   /** {@code kinds} are those that are wanted of database 0; the others are taken whole. */
   private static ArchivePage bySlot(
       StorageView view, Bytes after, List<RecordKind> kinds, PageBuilder page) {
-    int resumed = databaseOfPlace(after);
+    int resumed = Databases.of(after);
     Bytes place = after.slice(Databases.prefix(resumed).length());
     int first = after.isEmpty() ? 0 : slotOfPlace(place);
     List<Integer> databases = Databases.used(view);
@@ -117,7 +115,7 @@ public final class RecordArchive implements Archive {
                 Databases.in(database, view),
                 slot,
                 slot == first && database == resumed ? place : Bytes.EMPTY,
-                database == 0 ? kinds : List.of(RecordKind.KEY),
+                database == 0 ? kinds : kindsIn(Databases.in(database, view)),
                 page,
                 foreign);
         if (end.isPresent()) {
@@ -126,6 +124,12 @@ public final class RecordArchive implements Archive {
       }
     }
     return page.page(Optional.empty());
+  }
+
+  private static List<RecordKind> kindsIn(StorageView database) {
+    return Catalogue.tableRecords(database).count() > 0
+        ? List.of(RecordKind.values())
+        : List.of(RecordKind.KEY);
   }
 
   /** Adds one slot of one database to the page; returns the cursor if the page ends first. */
@@ -154,12 +158,6 @@ public final class RecordArchive implements Archive {
         .map(database -> Databases.in(database, view))
         .mapToLong(rows -> Catalogue.records(rows, Catalogues.tables(rows, ownership)))
         .sum();
-  }
-
-  /** The database of a cursor; 0 if it has no valid database prefix. */
-  private static int databaseOfPlace(Bytes place) {
-    boolean other = place.length() > 1 && place.at(0) == Keyspace.DATABASE.tag();
-    return other && place.at(1) < KvLimits.DATABASES ? place.at(1) : 0;
   }
 
   private static int slotOfPlace(Bytes place) {
@@ -223,8 +221,13 @@ public final class RecordArchive implements Archive {
 
   @Override
   public int level(Bytes bytes) {
-    Bytes item = DatabaseItem.decode(bytes).item();
-    return ElementItem.isOne(item) ? ElementItem.decode(item).type().level() : FeatureLevel.FIRST;
+    DatabaseItem whole = DatabaseItem.decode(bytes);
+    if (ElementItem.isOne(whole.item())) {
+      return ElementItem.decode(whole.item()).type().level();
+    }
+    return whole.database() != 0 && RecordItem.decode(whole.item()).id().kind().inTable()
+        ? Feature.HTTP_DATABASES.level()
+        : FeatureLevel.FIRST;
   }
 
   @Override
@@ -271,7 +274,7 @@ public final class RecordArchive implements Archive {
     RecordId id = RecordItem.decode(whole.item()).id();
     long digest =
         id.kind().inTable()
-            ? Unstored.ofTable(id.table())
+            ? Unstored.ofTable(whole.database(), id.table())
             : Unstored.ofKey(whole.database(), id.name());
     return Optional.of(new Unstored(digest, false));
   }

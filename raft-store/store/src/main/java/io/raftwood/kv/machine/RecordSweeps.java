@@ -12,6 +12,7 @@ import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.kv.row.TreeSize;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.RowSweep;
@@ -32,6 +33,7 @@ final class RecordSweeps {
   static final List<RowSweep> COUNT =
       List.of(
           new RowSweep(Keyspace.SORTED_SET.range(), RecordSweeps::countMember),
+          TreeSize.COUNT,
           new RowSweep(RowKeys.BY_NAME, RecordSweeps::countRecord),
           new RowSweep(HEADS, RecordSweeps::countObject));
 
@@ -43,6 +45,7 @@ final class RecordSweeps {
               (ownership, key) -> ownership.isForeign(RowKeys.sortedSetOf(key))),
           RowSweep.deleting(Catalogue.TABLES, (ownership, key) -> true),
           Catalogues.CLEAR,
+          TreeSize.TRIM,
           RowSweep.deleting(Keyspace.EXPIRY.range(), ExpiryPurger::isForeign),
           new RowSweep(RowKeys.BY_NAME, RecordSweeps::trimRecord),
           new RowSweep(HEADS, RecordSweeps::trimObject),
@@ -56,7 +59,8 @@ final class RecordSweeps {
 
   private static Optional<KeyRange> countRecord(ApplyContext context, Bytes key, Bytes value) {
     RecordId id = RowKeys.anyId(key);
-    Catalogues.changeHalf(context, id, Catalogue.figures(id, new RecordRow(value)));
+    Catalogues.changeHalf(
+        context, id, Catalogue.figures(context.database(), id, new RecordRow(value)));
     return Optional.empty();
   }
 

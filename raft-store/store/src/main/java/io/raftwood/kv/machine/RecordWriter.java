@@ -43,12 +43,19 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    long size = (long) command.id().name().length() + command.value().length();
-    if (command.id().kind() == RecordKind.KEY && !KeyLimitMachine.limits(context).fits(size)) {
+    if (!fits(command.id(), command.value())) {
       return new KvResult.AboveLimit();
     }
     markIfKey(command.id());
     return new KvResult.Stored(write(record, current, command.ttl(), command.value(), object));
+  }
+
+  /** In database 0 only keys count towards the limit. */
+  private boolean fits(RecordId id, Bytes value) {
+    long size = (long) id.name().length() + value.length();
+    return context.database() == 0
+        ? id.kind() != RecordKind.KEY || KeyLimitMachine.limits(context).fits(size)
+        : context.limits().fits(size);
   }
 
   /** The object that has the name of the key {@code id}, expired or not. */
@@ -64,7 +71,7 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
   }
 
   private void markIfKey(RecordId written) {
-    if (written.kind() == RecordKind.KEY) {
+    if (written.kind() == RecordKind.KEY && context.database() == 0) {
       SharedMark.set(context);
     }
   }

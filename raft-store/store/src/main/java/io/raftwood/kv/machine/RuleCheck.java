@@ -7,6 +7,7 @@ import io.raftwood.kv.object.PoppedKeys;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.kv.row.TreeSize;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.slot.SlotRange;
@@ -45,11 +46,12 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
   private static final int ROW_OVERHEAD = 64;
   private static final int SHOWN_BYTES = 64;
 
-  /** Every name has a row in one of these; in ascending order. */
+  /** Every name that a rule can move has a row in one of these; in ascending order. */
   private static final List<KeyRange> NAMES =
       Stream.of(
               RowKeys.POINTERS,
               Keyspace.SORTED_SET.range(),
+              TreeSize.ROWS,
               ObjectKeys.heads(SlotRange.ALL),
               PoppedKeys.MARKS)
           .sorted(Comparator.comparing(KeyRange::from))
@@ -131,7 +133,7 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
             return Optional.of(new Page("", Bytes.of(database).concat(row)));
           }
           bytes += row.length() + ROW_OVERHEAD;
-          Optional<RecordId> moving = named(row).filter(id -> isSought(id, within));
+          Optional<String> moving = sought(cursor, within);
           if (moving.isPresent()) {
             return Optional.of(new Page(describe(moving.get(), database), Bytes.EMPTY));
           }
@@ -139,6 +141,19 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
       }
     }
     return Optional.empty();
+  }
+
+  /** Names the current row's key, table or tree, if it is sought. Only a pin moves a tree. */
+  private Optional<String> sought(StorageCursor rows, SlotRule within) {
+    Bytes row = rows.key();
+    if (TreeSize.ROWS.contains(row)) {
+      return isForTags() || slots.contains(TreeSize.placement(within, row))
+          ? Optional.empty()
+          : Optional.of(quoted("tree", TreeSize.decode(rows.value()).name()));
+    }
+    return named(row)
+        .filter(id -> isSought(id, within))
+        .map(id -> quoted(id.kind().inTable() ? "table" : "key", placingName(id)));
   }
 
   private static Optional<RecordId> named(Bytes row) {
@@ -163,13 +178,15 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
     return id.kind().inTable() ? id.table() : id.name();
   }
 
-  private String describe(RecordId id, int database) {
-    Bytes name = placingName(id);
+  private static String quoted(String noun, Bytes name) {
     String shown =
         name.slice(0, Math.min(SHOWN_BYTES, name.length())).toUtf8().replaceAll("[^ -~]", "?");
-    return (id.kind().inTable() ? "the table '" : "the key '")
-        + shown
-        + (database == 0 ? "'" : "' of database " + database)
+    return "the " + noun + " '" + shown + "'";
+  }
+
+  private String describe(String found, int database) {
+    return found
+        + (database == 0 ? "" : " of database " + database)
         + (isForTags() ? " has one" : " would belong to another group");
   }
 }

@@ -17,6 +17,7 @@ import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.slot.SlotRange;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
 
 /**
  * Removes all strings and objects of databases, for one command. A database keeps its object
- * counter, the marks of its receipts and its sweep; database 0 also hustdb's tables.
+ * counter, the marks of its receipts, its sweep, and its tables and trees.
  */
 public final class DatabaseFlush {
   /** So many rows are deleted one by one: thousands of range tombstones would slow every read. */
@@ -100,21 +101,21 @@ public final class DatabaseFlush {
    * Empties the database {@code number}.
    *
    * @return false if it has removed only a page of keys. Beside tables, each key has to leave their
-   *     common expiry index by itself, so a large database 0 must shrink first
+   *     common expiry index by itself, so a large database must shrink first
    */
   public boolean run(int number) {
     ApplyContext database = Databases.in(number, group);
     if (!Catalogue.exists(database.batch())) {
       return true;
     }
-    boolean besideTables = number == 0 && hasTables();
+    boolean besideTables = hasTables(database);
     // Pages report every key too, and might never shrink the database to the group's share.
     FlushedKeys lister = besideTables ? unshared : flushed;
-    Optional<List<FlushedKeys.Key>> keys = lister.list(database, number == 0);
+    Optional<List<FlushedKeys.Key>> keys = lister.list(database, number == 0 || besideTables);
     if (keys.isPresent()) {
       keys.get().forEach(key -> forget(database, key, besideTables));
     } else if (besideTables) {
-      NAMES.forEach(this::removePage);
+      NAMES.forEach(names -> removePage(database, names));
       return false;
     } else {
       reportAll(database);
@@ -132,9 +133,14 @@ public final class DatabaseFlush {
     return true;
   }
 
-  private boolean hasTables() {
+  private static boolean hasTables(ApplyContext database) {
+    if (database.database() != 0) {
+      // Below this level there are none, and looking would raise a script's price.
+      return Feature.HTTP_DATABASES.isEnabledAt(database.level())
+          && Catalogue.tableRecords(database.batch()).count() > 0;
+    }
     try (StorageCursor tables =
-        Catalogues.tables(group.asQuery()).scan(Catalogue.tablesBehind(Bytes.EMPTY))) {
+        Catalogues.tables(database.asQuery()).scan(Catalogue.tablesBehind(Bytes.EMPTY))) {
       return tables.next();
     }
   }
@@ -183,12 +189,12 @@ public final class DatabaseFlush {
   }
 
   /** Removes foreign keys too, or each page would have to pass them again. */
-  private void removePage(KeyRange names) {
-    try (StorageCursor rows = group.batch().scan(names)) {
+  private void removePage(ApplyContext database, KeyRange names) {
+    try (StorageCursor rows = database.batch().scan(names)) {
       while (hasRowsLeft() && rows.next()) {
         Bytes row = rows.key();
         ApplyContext context =
-            ForeignRows.isForeign(group.ownership(), row) ? group.unwatched() : group;
+            ForeignRows.isForeign(database.ownership(), row) ? database.unwatched() : database;
         if (ObjectKeys.isHead(row)) {
           new StoredObject(context.unwatched(), ObjectKeys.name(row)).dropForGood();
           context

@@ -3,14 +3,12 @@ package io.raftwood.kv.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.RecordKind;
 
 /**
- * An item of a backup, export or import with its Redis database; specified in {@code
+ * An item of a backup, export or import with its database; specified in {@code
  * docs/internals/formats}. Items of database 0 have no header.
  *
- * @param item a {@link io.raftwood.kv.RecordItem} or an {@link ElementItem}; outside database 0
- *     none of a table
+ * @param item a {@link io.raftwood.kv.RecordItem} or an {@link ElementItem}
  */
 public record DatabaseItem(int database, Bytes item) {
 
@@ -33,7 +31,7 @@ public record DatabaseItem(int database, Bytes item) {
   /**
    * Takes off the header, if there is one.
    *
-   * @throws MalformedBytesException when no such database exists, or it cannot hold the item
+   * @throws MalformedBytesException when no such database exists, or the item has two headers
    */
   public static DatabaseItem decode(Bytes bytes) {
     if (bytes.length() <= HEADER_BYTES + 1 || bytes.at(0) != FORMAT || bytes.at(1) != KIND) {
@@ -41,8 +39,7 @@ public record DatabaseItem(int database, Bytes item) {
     }
     int database = bytes.at(2);
     Bytes item = bytes.slice(HEADER_BYTES);
-    boolean named = ElementItem.isOne(item) || item.at(1) == RecordKind.KEY.number();
-    if (database == 0 || database >= KvLimits.DATABASES || !named) {
+    if (database == 0 || database >= KvLimits.DATABASES || item.at(1) == KIND) {
       throw new MalformedBytesException(
           "an item of kind " + item.at(1) + " in database " + database);
     }

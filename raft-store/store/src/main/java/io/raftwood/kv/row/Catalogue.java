@@ -29,6 +29,9 @@ public final class Catalogue {
   /** Totals with measured objects. As in a head, varints keep the length and so the price. */
   private static final int WITH_BYTES = 2;
 
+  /** Totals with members of sets or with trees, which only databases 1 to 15 count. */
+  private static final int WITH_ALL_TYPES = 3;
+
   private static final int TOTALS = 0;
   private static final int TABLE = 1;
   private static final int SLOT = 2;
@@ -58,17 +61,41 @@ public final class Catalogue {
               f.varint(Objects::bytes));
 
   private static final Layout<Sums> PACKED =
+      f ->
+          new Sums(
+              f.field(Sums::keys, PACKED_FIGURES),
+              f.field(Sums::hashes, PACKED_FIGURES),
+              f.field(Sums::objects, PACKED_OBJECTS));
+
+  private static final Layout<Sums> PACKED_WITH_BYTES = Layout.inFormat(WITH_BYTES, PACKED);
+
+  private static final Layout<Sums> PACKED_WITH_ALL_TYPES =
       Layout.inFormat(
-          WITH_BYTES,
+          WITH_ALL_TYPES,
           f ->
-              new Sums(
-                  f.field(Sums::keys, PACKED_FIGURES),
-                  f.field(Sums::hashes, PACKED_FIGURES),
-                  f.field(Sums::objects, PACKED_OBJECTS)));
+              PACKED
+                  .fields(f)
+                  .with(
+                      f.field(Sums::members, PACKED_FIGURES),
+                      f.field(Sums::trees, TreeTotals.LAYOUT)));
 
   /** The row of totals. */
-  private record Sums(KvStats keys, KvStats hashes, Objects objects) {
+  private record Sums(
+      KvStats keys, KvStats hashes, Objects objects, KvStats members, TreeTotals trees) {
     static final Sums NONE = new Sums(KvStats.ZERO, KvStats.ZERO, Objects.NONE);
+
+    Sums(KvStats keys, KvStats hashes, Objects objects) {
+      this(keys, hashes, objects, KvStats.ZERO, TreeTotals.NONE);
+    }
+
+    Sums with(KvStats newKeys, KvStats newHashes, Objects newObjects) {
+      return new Sums(
+          newKeys, newHashes, newObjects.count() > 0 ? newObjects : Objects.NONE, members, trees);
+    }
+
+    Sums with(KvStats newMembers, TreeTotals newTrees) {
+      return new Sums(keys, hashes, objects, newMembers, newTrees);
+    }
   }
 
   private Catalogue() {}
@@ -89,7 +116,7 @@ public final class Catalogue {
     return decodeTable(key.slice(2), row);
   }
 
-  /** Whether a key, a hash field or an object was ever stored. */
+  /** Whether anything that the totals count was ever stored: in databases 1 to 15, any data. */
   public static boolean exists(StorageView view) {
     return view.get(TOTALS_KEY).isPresent();
   }
@@ -98,6 +125,22 @@ public final class Catalogue {
   public static KvResult.Totals totals(StorageView view) {
     Sums sums = sums(view);
     return new KvResult.Totals(sums.keys(), sums.hashes());
+  }
+
+  /** The records of all tables. In database 0 this lacks the members of sets and sorted sets. */
+  public static KvStats tableRecords(StorageView view) {
+    Sums sums = sums(view);
+    return sums.hashes().plus(sums.members());
+  }
+
+  /** The trees of the whole group. Database 0 counts none. */
+  public static TreeTotals trees(StorageView view) {
+    return sums(view).trees();
+  }
+
+  static void changeTrees(StorageBatch batch, TreeTotals change) {
+    Sums old = sums(batch);
+    writeTotals(batch, old.with(old.members(), old.trees().plus(change)));
   }
 
   /**
@@ -138,7 +181,7 @@ public final class Catalogue {
   public static void changeObjects(StorageBatch batch, Objects change) {
     Sums old = sums(batch);
     chargeRepeat(batch);
-    writeTotals(batch, old.keys(), old.hashes(), old.objects().plus(change));
+    writeTotals(batch, old.with(old.keys(), old.hashes(), old.objects().plus(change)));
   }
 
   /** Stands where earlier releases read the totals a second time. */
@@ -160,7 +203,10 @@ public final class Catalogue {
 
   private static Sums decodeSums(Bytes row) {
     if (row.length() > TOTALS_BYTES && row.at(0) == WITH_BYTES) {
-      return PACKED.read(new ByteReader(row));
+      return PACKED_WITH_BYTES.read(new ByteReader(row));
+    }
+    if (!row.isEmpty() && row.at(0) == WITH_ALL_TYPES) {
+      return PACKED_WITH_ALL_TYPES.decode(row);
     }
     boolean longer = row.length() > TOTALS_BYTES;
     ByteReader reader = reader(row, longer ? TOTALS_BYTES + OBJECTS_BYTES : TOTALS_BYTES);
@@ -203,23 +249,23 @@ public final class Catalogue {
   /** Counts no keys and objects any more. A database that was used keeps its row. */
   static void clearKeys(StorageBatch batch) {
     if (exists(batch)) {
-      writeTotals(batch, KvStats.ZERO, totals(batch).hashes(), Objects.NONE);
+      Sums old = sums(batch);
+      writeTotals(batch, old.with(KvStats.ZERO, old.hashes(), Objects.NONE));
     }
   }
 
   /** Replaces the totals of {@code to}. A database that was used keeps its row. */
   static void moveTotals(StorageBatch from, StorageBatch to) {
     if (exists(to)) {
-      KvResult.Totals totals = totals(from);
-      writeTotals(to, totals.keys(), totals.hashes(), objects(from));
+      writeTotals(to, sums(from));
       from.delete(TOTALS_KEY);
       MEMO.note(from, TOTALS_KEY, Sums.NONE, 0);
     }
   }
 
-  /** A record's contribution to the statistics. Only keys and fields have a size. */
-  public static KvStats figures(RecordId id, RecordRow row) {
-    return id.kind() == RecordKind.KEY || id.kind() == RecordKind.HASH_FIELD
+  /** A record's contribution to the statistics. In database 0 only keys and fields have a size. */
+  public static KvStats figures(int database, RecordId id, RecordRow row) {
+    return database != 0 || id.kind() == RecordKind.KEY || id.kind() == RecordKind.HASH_FIELD
         ? KvStats.ofRecord(id.name().length() + (long) row.valueLength())
         : new KvStats(1, 0, 0);
   }
@@ -229,13 +275,17 @@ public final class Catalogue {
     if (id.kind() == RecordKind.KEY) {
       Sums old = sums(batch);
       chargeRepeat(batch);
-      writeTotals(batch, old.keys().plus(change), old.hashes(), old.objects());
+      writeTotals(batch, old.with(old.keys().plus(change), old.hashes(), old.objects()));
       return;
     }
     if (id.kind() == RecordKind.HASH_FIELD) {
       Sums old = sums(batch);
       chargeRepeat(batch);
-      writeTotals(batch, old.keys(), old.hashes().plus(change), old.objects());
+      writeTotals(batch, old.with(old.keys(), old.hashes().plus(change), old.objects()));
+    } else if (change.size() != 0) {
+      // The members of database 0 have no size, and are in no totals.
+      Sums old = sums(batch);
+      writeTotals(batch, old.with(old.members().plus(change), old.trees()));
     }
     changeTable(tables, id, change);
     if (change.count() != 0) {
@@ -293,14 +343,15 @@ public final class Catalogue {
   }
 
   /** Without objects, or without measured ones, the row is as it was before there were any. */
-  private static void writeTotals(
-      StorageBatch batch, KvStats keys, KvStats hashes, Objects objects) {
-    Sums sums = new Sums(keys, hashes, objects.count() > 0 ? objects : Objects.NONE);
+  private static void writeTotals(StorageBatch batch, Sums sums) {
+    Objects objects = sums.objects();
     ByteWriter row = new ByteWriter(TOTALS_BYTES + OBJECTS_BYTES);
-    if (sums.objects().unmeasured() < sums.objects().count()) {
-      row.raw(PACKED.encode(sums)).padTo(TOTALS_BYTES + OBJECTS_BYTES);
+    if (sums.members().count() > 0 || sums.trees().count() > 0) {
+      row.raw(PACKED_WITH_ALL_TYPES.encode(sums));
+    } else if (objects.unmeasured() < objects.count()) {
+      row.raw(PACKED_WITH_BYTES.encode(sums)).padTo(TOTALS_BYTES + OBJECTS_BYTES);
     } else {
-      writeFigures(writeFigures(row.u8(FORMAT), keys), hashes);
+      writeFigures(writeFigures(row.u8(FORMAT), sums.keys()), sums.hashes());
       if (objects.count() > 0) {
         row.u64(objects.count()).u64(objects.elements());
       }

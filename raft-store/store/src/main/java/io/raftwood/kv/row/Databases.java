@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Redis databases. One other than 0 has the same rows as database 0, behind a prefix, so all that
- * works on keys and objects works there with another view. Methods take the view of the whole
- * group. Pure functions.
+ * Databases. One other than 0 has the same rows as database 0, behind a prefix, so all that works
+ * on keys, objects, tables and trees works there with another view. Methods take the view of the
+ * whole group. Pure functions.
  */
 public final class Databases {
 
@@ -21,6 +21,12 @@ public final class Databases {
   /** What the keys of the rows of {@code database} begin with. */
   public static Bytes prefix(int database) {
     return database == 0 ? Bytes.EMPTY : Bytes.of(Keyspace.DATABASE.tag(), database);
+  }
+
+  /** The database whose {@link #prefix} a key or a cursor begins with; 0 if it has no valid one. */
+  public static int of(Bytes key) {
+    boolean other = key.length() > 1 && key.at(0) == Keyspace.DATABASE.tag();
+    return other && key.at(1) < KvLimits.DATABASES ? key.at(1) : 0;
   }
 
   /** The rows of {@code database}. */
@@ -36,10 +42,11 @@ public final class Databases {
             in(database, group.view()),
             group.clock(),
             group.level(),
-            group.ownership().in(database));
+            group.ownership().in(database),
+            database);
   }
 
-  /** For a command in {@code database}. Only database 0 has records to watch. */
+  /** For a command in {@code database}. */
   public static ApplyContext in(int database, ApplyContext group) {
     if (database == 0) {
       return group;
@@ -52,7 +59,8 @@ public final class Databases {
         group.changes().inDatabase(database),
         group.budget(),
         group.ownership().in(database),
-        group.limits().in(database));
+        group.limits().in(database),
+        database);
   }
 
   /** Database 0 and those that were ever written to, ascending. Lookups pass no tombstones. */

@@ -104,13 +104,16 @@ public final class StoredRecord {
             && row.get().expiryMillis() == next.expiryMillis()
             && Feature.FEWER_LOOKUPS.isEnabledAt(context.level());
     if (row.isEmpty()) {
-      Catalogues.change(context, id, Catalogue.figures(id, next));
+      Catalogues.change(context, id, Catalogue.figures(context.database(), id, next));
       if (id.kind() == RecordKind.KEY) {
         newKey.accept(context, id.name());
       }
     } else {
       Catalogues.change(
-          context, id, Catalogue.figures(id, next).minus(Catalogue.figures(id, row.get())));
+          context,
+          id,
+          Catalogue.figures(context.database(), id, next)
+              .minus(Catalogue.figures(context.database(), id, row.get())));
       if (!indexed) {
         forgetExpiry(row.get());
       }
@@ -157,7 +160,7 @@ public final class StoredRecord {
   }
 
   private long size(RecordRow of) {
-    return Catalogue.figures(id, of).size();
+    return Catalogue.figures(context.database(), id, of).size();
   }
 
   private void writePointer(RecordRow next) {
@@ -175,7 +178,8 @@ public final class StoredRecord {
   /** Like {@link #remove()}; watchers are told {@code why}, unless the record has expired. */
   public void remove(ChangeType why) {
     RecordRow stored = row.orElseThrow(() -> new StorageException("no row at " + rowKey));
-    Catalogues.change(context, id, KvStats.ZERO.minus(Catalogue.figures(id, stored)));
+    Catalogues.change(
+        context, id, KvStats.ZERO.minus(Catalogue.figures(context.database(), id, stored)));
     forgetExpiry(stored);
     reportRemoved(stored, why);
     batch.delete(rowKey);

@@ -16,11 +16,11 @@ public record Shard(KvGroups.Group group, SlotRange slots) {
   public static List<Shard> of(KvGroups groups, Bytes table) {
     List<KvGroups.Group> all = groups.groups();
     SlotRule rule = groups.rule();
-    boolean taggedTable = rule.tagOf(table).isPresent();
-    boolean anySlot =
-        taggedTable || (table.isEmpty() && (rule.hashTags() || rule.pin().isPresent()));
+    boolean pinned = rule.pin().isPresent();
+    boolean inOneGroup = !table.isEmpty() && (pinned || rule.tagOf(table).isPresent());
+    boolean anySlot = inOneGroup || (table.isEmpty() && (rule.hashTags() || pinned));
     return all.stream()
-        .filter(group -> !taggedTable || group.slots().contains(rule.slotOf(table)))
+        .filter(group -> !inOneGroup || group.slots().contains(rule.slotOf(table)))
         .map(group -> new Shard(group, anySlot ? SlotRange.ALL : group.slots()))
         .toList();
   }

@@ -17,6 +17,7 @@ import io.raftwood.storage.StorageBatch;
  * @param budget what the commands of this log entry share
  * @param ownership the slots that the group serves at this command
  * @param limits how large the command may make a key
+ * @param database the one whose rows {@code batch} shows
  */
 public record ApplyContext(
     StorageBatch batch,
@@ -26,9 +27,10 @@ public record ApplyContext(
     ChangeSink changes,
     EntryBudget budget,
     Ownership ownership,
-    KeyLimits limits) {
+    KeyLimits limits,
+    int database) {
 
-  /** For a command that may write keys of any size. */
+  /** For a command on the whole group, which may write keys of any size. */
   public ApplyContext(
       StorageBatch batch,
       long revision,
@@ -37,7 +39,7 @@ public record ApplyContext(
       ChangeSink changes,
       EntryBudget budget,
       Ownership ownership) {
-    this(batch, revision, clockMillis, level, changes, budget, ownership, KeyLimits.NONE);
+    this(batch, revision, clockMillis, level, changes, budget, ownership, KeyLimits.NONE, 0);
   }
 
   /** In a group that has never split. */
@@ -60,14 +62,15 @@ public record ApplyContext(
   /** This context with another view of its batch. */
   public ApplyContext with(StorageBatch sameRows) {
     return new ApplyContext(
-        sameRows, revision, clockMillis, level, changes, budget, ownership, limits);
+        sameRows, revision, clockMillis, level, changes, budget, ownership, limits, database);
   }
 
   /** This context with other limits. */
   public ApplyContext with(KeyLimits other) {
     return other.equals(limits)
         ? this
-        : new ApplyContext(batch, revision, clockMillis, level, changes, budget, ownership, other);
+        : new ApplyContext(
+            batch, revision, clockMillis, level, changes, budget, ownership, other, database);
   }
 
   /**
@@ -87,12 +90,12 @@ public record ApplyContext(
   /** This context for changes that watchers must not see. */
   public ApplyContext unwatched() {
     return new ApplyContext(
-        batch, revision, clockMillis, level, ChangeSink.NONE, budget, ownership, limits);
+        batch, revision, clockMillis, level, ChangeSink.NONE, budget, ownership, limits, database);
   }
 
   /** For a query on the state with this command's changes so far. */
   public QueryContext asQuery() {
-    return new QueryContext(batch, QueryClock.ofEntry(clockMillis), level, ownership);
+    return new QueryContext(batch, QueryClock.ofEntry(clockMillis), level, ownership, database);
   }
 
   /** For a group without watchers. */

@@ -12,8 +12,15 @@ import io.raftwood.storage.StorageView;
  * @param level the group's {@link FeatureLevel}. Should it be raised meanwhile, the query is run
  *     again
  * @param ownership the slots that the group serves; likewise
+ * @param database the one whose rows {@code view} shows
  */
-public record QueryContext(StorageView view, QueryClock clock, int level, Ownership ownership) {
+public record QueryContext(
+    StorageView view, QueryClock clock, int level, Ownership ownership, int database) {
+  /** For a query on the whole group. */
+  public QueryContext(StorageView view, QueryClock clock, int level, Ownership ownership) {
+    this(view, clock, level, ownership, 0);
+  }
+
   /** In a group that has never split. */
   public QueryContext(StorageView view, QueryClock clock, int level) {
     this(view, clock, level, Ownership.INITIAL);
@@ -31,6 +38,6 @@ public record QueryContext(StorageView view, QueryClock clock, int level, Owners
 
   /** This context with another view of its rows. */
   public QueryContext with(StorageView sameRows) {
-    return new QueryContext(sameRows, clock, level, ownership);
+    return new QueryContext(sameRows, clock, level, ownership, database);
   }
 }

@@ -61,7 +61,7 @@ public final class ImportCalls {
     long digest() {
       return read instanceof ImportItem.OfKey key
           ? Unstored.ofKey(key.database(), key.name())
-          : Unstored.ofTable(((ImportItem.TableRecord) read).item().id().table());
+          : Unstored.ofTable(0, ((ImportItem.TableRecord) read).item().id().table());
     }
   }
 

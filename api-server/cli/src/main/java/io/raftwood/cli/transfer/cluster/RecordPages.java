@@ -7,7 +7,7 @@ import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.GroupReader;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.raft.Family;
-import io.raftwood.tree.structure.TreeItem;
+import io.raftwood.tree.structure.DatabaseTreeItem;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
@@ -109,7 +109,8 @@ public final class RecordPages implements ClusterReader.GroupTask {
     cursor.ifPresent(
         after -> reader.read(Family.KV.id(), after, page -> cursor = take(page, records)));
     if (treeItems.isEmpty()) {
-      trees = reader.firstPage(Family.TREE.id()).items().stream().anyMatch(TreeItem::isTree);
+      trees =
+          reader.firstPage(Family.TREE.id()).items().stream().anyMatch(DatabaseTreeItem::isTree);
     } else {
       treeCursor.ifPresent(after ->
           reader.read(Family.TREE.id(), after, page -> treeCursor = take(page, treeItems.get())));

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The credentials in a Basic {@code Authorization} header.
@@ -15,6 +16,7 @@ import java.util.Optional;
 public record BasicCredentials(String name, Bytes password) {
   private static final String SCHEME = "basic ";
   private static final int LENGTH_MAX = 1024;
+  private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
   /** The header for these credentials; {@code name} has no colon. */
   static String header(String name, Bytes password) {
@@ -48,6 +50,19 @@ public record BasicCredentials(String name, Bytes password) {
         new BasicCredentials(
             new String(pair, 0, colon, StandardCharsets.ISO_8859_1),
             Bytes.wrap(Arrays.copyOfRange(pair, colon + 1, pair.length))));
+  }
+
+  /** The digits at the end of a name such as {@code shop+3}. No user's name has a plus sign. */
+  public Optional<String> database() {
+    int plus = name.lastIndexOf('+');
+    return plus < 0
+        ? Optional.empty()
+        : Optional.of(name.substring(plus + 1)).filter(DIGITS.asMatchPredicate());
+  }
+
+  /** The header for the user of credentials that have a {@link #database}. */
+  public String headerWithoutDatabase() {
+    return header(name.substring(0, name.lastIndexOf('+')), password);
   }
 
   /** Hides the name and the password. */

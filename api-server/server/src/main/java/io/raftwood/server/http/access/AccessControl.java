@@ -14,6 +14,7 @@ import io.raftwood.server.client.access.ClientNetwork;
 import io.raftwood.server.client.access.CredentialCheck;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.Permission;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestId;
 import io.undertow.server.HttpServerExchange;
@@ -55,8 +56,8 @@ public final class AccessControl {
       AttachmentKey.create(DatabaseSet.class);
 
   /** What the parts of a request need, beyond the access of its route. */
-  private static final AttachmentKey<AttachmentList<Access>> PARTS =
-      AttachmentKey.createList(Access.class);
+  private static final AttachmentKey<AttachmentList<Permission>> PARTS =
+      AttachmentKey.createList(Permission.class);
 
   private final Authentication authentication;
   private final boolean on;
@@ -75,13 +76,33 @@ public final class AccessControl {
     return CompletableFuture.completedFuture(reply);
   }
 
+  public boolean isOn() {
+    return on;
+  }
+
+  /**
+   * The database of a login such as {@code shop+3}. From then on the request has that of {@code
+   * shop}.
+   */
+  public static Optional<String> takeDatabase(HttpServerExchange exchange) {
+    HeaderMap headers = exchange.getRequestHeaders();
+    return Optional.ofNullable(headers.getFirst(Headers.AUTHORIZATION))
+        .flatMap(BasicCredentials::parse)
+        .flatMap(login -> {
+          Optional<String> database = login.database();
+          database.ifPresent(
+              _ -> headers.put(Headers.AUTHORIZATION, login.headerWithoutDatabase()));
+          return database;
+        });
+  }
+
   /**
    * The verdict: {@link Outcome#OK}, or the reply that refuses. Complete on return unless a
    * password has to be checked the slow way.
    */
   public CompletableFuture<Reply> verdict(
-      Access needed, HttpServerExchange exchange, RequestId id) {
-    if (!on || needed == Access.FREE) {
+      Permission needed, HttpServerExchange exchange, RequestId id) {
+    if (!on || needed.access() == Access.FREE) {
       return ADMITTED;
     }
     String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
@@ -107,7 +128,7 @@ public final class AccessControl {
 
   /** The verdict on a part of an admitted request, such as a line of a batch. */
   public CompletableFuture<Reply> verdictOnPart(
-      Access needed, HttpServerExchange exchange, RequestId id) {
+      Permission needed, HttpServerExchange exchange, RequestId id) {
     exchange.addToAttachmentList(PARTS, needed);
     return verdict(needed, exchange, id);
   }
@@ -122,7 +143,7 @@ public final class AccessControl {
    * The rejection, if an admitted request would no longer be admitted. Checks no password, so other
    * clients' wrong passwords cannot delay it.
    */
-  public Optional<Reply> revocation(Access needed, HttpServerExchange exchange) {
+  public Optional<Reply> revocation(Permission needed, HttpServerExchange exchange) {
     Users then = exchange.getAttachment(ADMITTED_AMONG);
     if (then == null) {
       return Optional.empty();
@@ -187,7 +208,7 @@ public final class AccessControl {
   }
 
   /** The verdict, by the user's present rights, on a client that goes on using {@code earlier}. */
-  private Reply verdictNow(Access needed, Optional<Login> earlier) {
+  private Reply verdictNow(Permission needed, Optional<Login> earlier) {
     Users now = users.get();
     Optional<Login> valid = earlier.flatMap(login -> login.in(now));
     valid.ifPresent(check.oldPasswords()::note);
@@ -208,22 +229,23 @@ public final class AccessControl {
   }
 
   private static CompletableFuture<Reply> withoutPassword(
-      Access needed, HttpServerExchange exchange, Users now) {
+      Permission needed, HttpServerExchange exchange, Users now) {
     Optional<ClientCertificate> shown = certificate(exchange);
     if (shown.isPresent()) {
       // A certificate of no known user gets no access, not even to create the first user.
       return verdict(needed, shown.get().userAt(Instant.now()).flatMap(now::find), now);
     }
     // The meta group refuses a first user if it has one that this node does not know.
-    boolean first = needed == Access.FIRST_USER && now.list().isEmpty();
+    boolean first = needed.access() == Access.FIRST_USER && now.list().isEmpty();
     return first && fromThisMachine(exchange) ? ADMITTED : UNAUTHORIZED;
   }
 
   private static CompletableFuture<Reply> verdict(
-      Access needed, Optional<UserRecord> user, Users now) {
+      Permission needed, Optional<UserRecord> user, Users now) {
     Optional<String> missing =
         user.flatMap(known ->
             needed
+                .access()
                 .role()
                 .filter(role -> !known.may(role))
                 .map(Role::token)

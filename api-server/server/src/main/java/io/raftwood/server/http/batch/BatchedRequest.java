@@ -15,6 +15,7 @@ import io.raftwood.server.http.call.Reply;
 import io.raftwood.top.Subject;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -71,6 +72,11 @@ final class BatchedRequest implements ApiExchange {
   @Override
   public String operation() {
     return line.route().operation();
+  }
+
+  @Override
+  public OptionalInt namedDatabase() {
+    return batch.namedDatabase();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.cluster.user.Role;
-import java.util.List;
 import java.util.Optional;
 
 /** The access level that an endpoint requires when authentication is on. */
@@ -15,26 +14,19 @@ public enum Access {
    * {@link ApiExchange#requireDatabases}.
    */
   READ_ANYWHERE(Optional.of(Role.READ)),
-  /** Users with {@link Role#READ} and database 0. */
+  /** Users with {@link Role#READ} and the request's database. */
   READ(Optional.of(Role.READ)),
-  /** Users with {@link Role#WRITE} and database 0. */
+  /** Users with {@link Role#WRITE} and the request's database. */
   WRITE(Optional.of(Role.WRITE)),
   /** Users with {@link Role#ADMIN}. */
   ADMIN(Optional.of(Role.ADMIN)),
   /** Like {@link #ADMIN}, but also any client on this machine while there is no user. */
   FIRST_USER(Optional.of(Role.ADMIN));
 
-  private static final List<Integer> DATABASE_0 = List.of(0);
-
   private final Optional<Role> role;
 
   Access(Optional<Role> role) {
     this.role = role;
-  }
-
-  /** The databases that are needed: records, trees and the cache count as database 0. */
-  public List<Integer> databases() {
-    return this == READ || this == WRITE ? DATABASE_0 : List.of();
   }
 
   /** The role that is needed. */

@@ -11,6 +11,7 @@ import io.raftwood.server.client.Reservation;
 import io.raftwood.top.Subject;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -22,6 +23,14 @@ import org.xnio.channels.ConnectedChannel;
 public interface ApiExchange {
   /** The {@link Route#operation} that was called. */
   String operation();
+
+  /** The database that the request has named, by its path or its login. */
+  OptionalInt namedDatabase();
+
+  /** The database of the records, trees and cache entries that the request uses. */
+  default int database() {
+    return namedDatabase().orElse(0);
+  }
 
   /** The raw query. */
   RawQuery query();
@@ -69,7 +78,7 @@ public interface ApiExchange {
    * #revocation}. Not for a call within a batch.
    */
   default void requireDatabases(DatabaseSet databases) {
-    throw new IllegalStateException("a call within another one is in database 0");
+    throw new IllegalStateException("a call within another one is in that one's database");
   }
 
   /** Names the key, table or tree of this call, for {@code admin top}. */

@@ -32,7 +32,12 @@ public final class IdempotencyKey {
   public static Optional<ClientKey> given(ApiExchange call) {
     return call.header(HEADER)
         .map(IdempotencyKey::parse)
-        .map(name -> new ClientKey(name, user(call), fingerprint(call), true));
+        .map(name -> new ClientKey(inDatabase(call, name), user(call), fingerprint(call), true));
+  }
+
+  /** A group stores the results of all its databases together, and each has its own keys. */
+  private static Bytes inDatabase(ApiExchange call, Bytes name) {
+    return call.database() == 0 ? name : ClientKey.digest(List.of(Bytes.of(call.database()), name));
   }
 
   private static Bytes user(ApiExchange call) {

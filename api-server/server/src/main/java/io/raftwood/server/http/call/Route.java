@@ -2,6 +2,7 @@ package io.raftwood.server.http.call;
 
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.settings.HttpLimits;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  * @param handler responds; must not block
  * @param access the access level that it requires
  * @param changes whether a request may change something
+ * @param database the one that the request has named, by its path or its login
  */
 public record Route(
     String path,
@@ -24,7 +26,8 @@ public record Route(
     String method,
     Consumer<ApiExchange> handler,
     Access access,
-    boolean changes) {
+    boolean changes,
+    OptionalInt database) {
   /**
    * The size of a backup page beyond its largest value: the largest field, the name of its hash,
    * and the items before it.
@@ -50,17 +53,48 @@ public record Route(
         method,
         handler,
         family.access(),
-        family.writes() || family == OutcomeGroup.ADMIN && !method.equals("GET"));
+        family.writes() || family == OutcomeGroup.ADMIN && !method.equals("GET"),
+        OptionalInt.empty());
   }
 
   /** A copy with another access level. */
   public Route with(Access other) {
-    return new Route(path, operation, family, takesBody, method, handler, other, changes);
+    return new Route(path, operation, family, takesBody, method, handler, other, changes, database);
   }
 
   /** A copy that changes nothing, whatever its method. */
   public Route readOnly() {
-    return new Route(path, operation, family, takesBody, method, handler, access, false);
+    return new Route(path, operation, family, takesBody, method, handler, access, false, database);
+  }
+
+  /** A copy for the requests that name the database {@code number}. */
+  Route in(int number) {
+    return new Route(
+        path,
+        operation,
+        family,
+        takesBody,
+        method,
+        handler,
+        access,
+        changes,
+        OptionalInt.of(number));
+  }
+
+  /** A copy that refuses a request whose parameter {@code db} is not its database. */
+  public Route checkingDatabase() {
+    Consumer<ApiExchange> checked =
+        call -> {
+          DatabaseParameter.check(call, call.query());
+          handler.accept(call);
+        };
+    return new Route(
+        path, operation, family, takesBody, method, checked, access, changes, database);
+  }
+
+  /** What a request or one of its parts needs for {@code needed}. */
+  public Permission permission(Access needed) {
+    return new Permission(needed, database.orElse(0));
   }
 
   /** An endpoint that any method reaches and that reads no body. */
@@ -88,7 +122,7 @@ public record Route(
   /** A copy that responds with {@code reply} and drops the body. */
   public Route refusing(Reply reply) {
     return new Route(
-        path, operation, family, false, "", call -> call.respond(reply), access, changes);
+        path, operation, family, false, "", call -> call.respond(reply), access, changes, database);
   }
 
   /** The size limit of the body. */

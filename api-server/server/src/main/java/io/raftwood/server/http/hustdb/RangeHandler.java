@@ -16,6 +16,7 @@ import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.DatabaseParameter;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
@@ -69,6 +70,7 @@ public final class RangeHandler {
 
   private void range(ApiExchange call) {
     RawQuery query = FormBody.parameters(call, settings.limits().parametersMax());
+    DatabaseParameter.check(call, query);
     boolean counts = parameters.flag(query, "count", false);
     Asked asked = asked(query, counts);
     if (counts) {

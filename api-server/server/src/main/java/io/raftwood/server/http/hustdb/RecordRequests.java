@@ -184,6 +184,6 @@ public final class RecordRequests {
     RequestOptions options = parameters.writeOptions(call);
     call.respondWhen(
         store.execute(command, options),
-        done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id)));
+        done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id.in(call.database()))));
   }
 }

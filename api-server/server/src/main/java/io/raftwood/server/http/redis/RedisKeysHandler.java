@@ -18,6 +18,7 @@ import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.DatabaseParameter;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
@@ -70,9 +71,13 @@ public final class RedisKeysHandler {
             .with(Access.READ_ANYWHERE));
   }
 
-  /** The parameter {@code db}. */
-  public static int database(RawQuery query) {
-    return (int) within(0, KvLimits.DATABASES - 1, query, "db", 0);
+  /** The database that the path or the login names, or else the parameter {@code db}. */
+  public static int database(ApiExchange call, RawQuery query) {
+    if (call.namedDatabase().isPresent()) {
+      DatabaseParameter.check(call, query);
+      return call.database();
+    }
+    return (int) within(0, KvLimits.DATABASES - 1, query, DatabaseParameter.NAME, 0);
   }
 
   private static long within(long least, long most, RawQuery query, String name, long ifAbsent) {
@@ -85,7 +90,7 @@ public final class RedisKeysHandler {
 
   private void keys(ApiExchange call) {
     RawQuery query = FormBody.parameters(call, PARAMETERS_MAX);
-    int database = database(query);
+    int database = database(call, query);
     call.requireDatabases(DatabaseSet.of(database));
     boolean details = PARAMETERS.flag(query, "details", true);
     RedisListing scan = database == 0 ? scan(query) : new RedisListing.Of(database, scan(query));
@@ -139,7 +144,7 @@ public final class RedisKeysHandler {
   }
 
   private void describe(ApiExchange call) {
-    int database = database(call.query());
+    int database = database(call, call.query());
     call.requireDatabases(DatabaseSet.of(database));
     List<Bytes> names = names(call.body());
     call.memory().add((long) COPIES * call.body().length());

@@ -105,7 +105,7 @@ public final class TopHandler {
         new SizeScan.Job(
             PARAMETERS.required(query, "job", JOB_BYTES_MAX),
             PARAMETERS.raw(query, "db").isPresent()
-                ? DatabaseSet.of(RedisKeysHandler.database(query))
+                ? DatabaseSet.of(RedisKeysHandler.database(call, query))
                 : DatabaseSet.ALL,
             PARAMETERS.decoded(query, "prefix", Subject.NAME_BYTES_MAX).orElse(Bytes.EMPTY),
             PARAMETERS.decoded(query, "separator", SEPARATOR_BYTES_MAX).orElse(Bytes.utf8(":")));

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.DatabaseParameter;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
@@ -38,7 +39,8 @@ final class TreeForm {
           "to",
           "limit",
           "reverse",
-          "consistency");
+          "consistency",
+          DatabaseParameter.NAME);
 
   /** The values, decoded on demand; empty if the percent-encoding is broken. */
   private final Map<String, Supplier<Optional<Bytes>>> values = new HashMap<>();
@@ -71,6 +73,8 @@ final class TreeForm {
   /** The form in the body of {@code call}, or in its line of a batch. */
   static TreeForm of(ApiExchange call) {
     TreeForm form = call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
+    form.find(DatabaseParameter.NAME, Integer.MAX_VALUE)
+        .ifPresent(given -> DatabaseParameter.check(call, given.toUtf8()));
     Optional.ofNullable(form.values.get("tree_id"))
         .flatMap(Supplier::get)
         .ifPresent(tree -> call.uses(Subject.Kind.TREE, tree));
