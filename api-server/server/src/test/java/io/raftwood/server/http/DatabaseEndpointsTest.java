@@ -109,6 +109,7 @@ class DatabaseEndpointsTest {
         new String[][] {
           {"/del?key=k&db=3", ""},
           {"/del?key=k&db=", ""},
+          {"/del?key=k&database=3", ""},
           {"/db/3/del?key=k&db=0", ""},
           {"/range", "db=3"},
           {"/dt/drop", "tree_id=t&db=3"},
@@ -124,7 +125,7 @@ class DatabaseEndpointsTest {
     }
     assertThat(post("/del?key=k&db=0&db=3", "")).startsWith("duplicate-parameter");
     assertThat(post("/get?key=k", "")).isEqualTo("kept");
-    assertThat(post("/dt/get_root", "tree_id=t")).doesNotContain("no-such-tree");
+    assertThat(post("/dt/getroot", "tree_id=t")).contains("success");
   }
 
   @Test

@@ -39,8 +39,7 @@ final class TreeForm {
           "to",
           "limit",
           "reverse",
-          "consistency",
-          DatabaseParameter.NAME);
+          "consistency");
 
   /** The values, decoded on demand; empty if the percent-encoding is broken. */
   private final Map<String, Supplier<Optional<Bytes>>> values = new HashMap<>();
@@ -73,8 +72,10 @@ final class TreeForm {
   /** The form in the body of {@code call}, or in its line of a batch. */
   static TreeForm of(ApiExchange call) {
     TreeForm form = call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
-    form.find(DatabaseParameter.NAME, Integer.MAX_VALUE)
-        .ifPresent(given -> DatabaseParameter.check(call, given.toUtf8()));
+    for (String name : DatabaseParameter.NAMES) {
+      form.find(name, Integer.MAX_VALUE)
+          .ifPresent(given -> DatabaseParameter.check(call, given.toUtf8()));
+    }
     Optional.ofNullable(form.values.get("tree_id"))
         .flatMap(Supplier::get)
         .ifPresent(tree -> call.uses(Subject.Kind.TREE, tree));
@@ -107,7 +108,7 @@ final class TreeForm {
   }
 
   private void add(String name, Supplier<Optional<Bytes>> value) {
-    if (!NAMES.contains(name)) {
+    if (!NAMES.contains(name) && !DatabaseParameter.NAMES.contains(name)) {
       ignored.add(name);
     } else if (values.put(name, value) != null) {
       repeated.add(name);
