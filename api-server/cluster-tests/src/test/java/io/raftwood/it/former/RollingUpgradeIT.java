@@ -153,12 +153,25 @@ class RollingUpgradeIT {
         awaitWhole(cluster, running);
         waiters.wakeThrough(node);
       }
+      assertDatabasesAreRefused(cluster);
       if (bySnapshots) {
         assertThat(cluster.node(node).logLines().stream().skip(logged))
             .anyMatch(line -> line.contains("data-0: installed the snapshot"));
       }
       String name = cluster.node(node).name();
       TestSettings.say(NAME, name + " is back, " + rounds.get() * STEPS + " operations so far");
+    }
+  }
+
+  /** The older build does not know the path, and the newer one waits for the level. */
+  private static void assertDatabasesAreRefused(ProcessCluster cluster) throws Exception {
+    for (int node = 0; node < cluster.size(); node++) {
+      for (String call :
+          List.of("put?key=k&val=v", "cache/put?key=k&val=v", "flush", "watch?wait=1")) {
+        assertThat(new PlainHttp(cluster).status(node, "POST", "/db/3/" + call, "", ""))
+            .as(call)
+            .isIn(404, 503);
+      }
     }
   }
 
