@@ -120,6 +120,7 @@ class ScanEndpointTest {
     String cursor = JSON.parseObject(ask("/scan?limit=5").text()).getString("cursor");
     refused("/scan?limit=5&prefix=key&cursor=" + cursor, 400, "malformed-parameter:cursor");
     refused("/scan?limit=5&tb=h&cursor=" + cursor, 400, "malformed-parameter:cursor");
+    refused("/db/3/scan?limit=5&cursor=" + cursor, 400, "malformed-parameter:cursor");
     for (String forged : List.of("x", "AAAA", "!!", "%00", "a".repeat(5000), cursor + "A")) {
       refused("/scan?cursor=" + forged, 400, "malformed-parameter:cursor");
     }

@@ -5,6 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.DatabasePayload;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.level.Feature;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Prefetch;
@@ -18,6 +19,8 @@ import java.util.Optional;
  * state machine the view of the database that each names.
  */
 public record DatabaseMachine(TransactionalMachine inner) implements TransactionalMachine {
+  private static final int HEAD_BYTES = 4;
+
   @Override
   public int family() {
     return DatabasePayload.familyOf(inner.family());
@@ -26,6 +29,7 @@ public record DatabaseMachine(TransactionalMachine inner) implements Transaction
   @Override
   public Bytes apply(ApplyContext group, Bytes command) {
     DatabasePayload call = decode(command);
+    MemoryMeter.use(MemoryMeter.footprint(call.inner().length()));
     // The limits are a row of the group, which the view of a database does not show.
     ApplyContext limited = group.with(KeyLimitMachine.limits(group));
     return inner.apply(Databases.in(call.database(), limited), call.inner());
@@ -78,12 +82,12 @@ public record DatabaseMachine(TransactionalMachine inner) implements Transaction
 
   @Override
   public int kind(Bytes payload) {
-    return inner.kind(decode(payload).inner());
+    return inner.kind(formatAndTag(payload));
   }
 
   @Override
   public boolean adds(Bytes command) {
-    return !DatabasePayload.isOne(command) || inner.adds(decode(command).inner());
+    return !DatabasePayload.isOne(command) || inner.adds(formatAndTag(command));
   }
 
   @Override
@@ -94,6 +98,11 @@ public record DatabaseMachine(TransactionalMachine inner) implements Transaction
   @Override
   public int queryLevel(Bytes query) {
     return Feature.HTTP_DATABASES.level();
+  }
+
+  /** Spares the copy of a large value. */
+  private static Bytes formatAndTag(Bytes payload) {
+    return decode(payload.slice(0, Math.min(payload.length(), HEAD_BYTES))).inner();
   }
 
   private static DatabasePayload decode(Bytes logged) {

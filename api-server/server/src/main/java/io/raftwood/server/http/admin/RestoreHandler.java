@@ -44,7 +44,8 @@ import java.util.regex.Pattern;
  */
 public final class RestoreHandler {
   /** Revisions go on from that of a backup, and must never overflow. */
-  private static final long REVISION_MAX = 1L << 62;
+  /** A revision can become a tree's sequence, which has 53 bits. */
+  private static final long REVISION_MAX = 1L << 52;
 
   private static final Pattern PIN = Pattern.compile("([1-9]|1[0-5]):([0-9]{1,4})");
   private static final int RECORDS = 1;

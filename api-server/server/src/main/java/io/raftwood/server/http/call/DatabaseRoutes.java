@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the endpoint of a request, in the database that its path or its login names. Immutable,
@@ -12,6 +13,9 @@ import java.util.Optional;
  */
 public final class DatabaseRoutes {
   private static final String PREFIX = "/db/";
+
+  private static final Set<OutcomeGroup> WITHOUT_DATA =
+      Set.of(OutcomeGroup.SERVICE, OutcomeGroup.CONSOLE, OutcomeGroup.NONE);
 
   private final Routes plain;
 
@@ -59,8 +63,8 @@ public final class DatabaseRoutes {
     if (route.database().isPresent()) {
       return route;
     }
-    // An admin's request, such as an import, could change another database.
-    return other.access().role().isEmpty() || other.access() == Access.READ_ANYWHERE
+    // Any other request, such as an import, could use another database.
+    return WITHOUT_DATA.contains(other.family())
         ? other
         : refusing(other, "this endpoint takes no login with a database");
   }

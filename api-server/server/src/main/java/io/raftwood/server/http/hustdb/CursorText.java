@@ -2,6 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -9,12 +10,16 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The text form of scan cursors: URL-safe base64, valid only for one table and selection.
+ * The text form of scan cursors: URL-safe base64, valid only for one database, table and selection.
  *
  * @param table whose records are listed; empty = keys
  * @param selection which of them
  */
 record CursorText(Bytes table, Bytes selection) {
+  CursorText(int database, Bytes table, Bytes selection) {
+    this(table, Databases.prefix(database).concat(selection));
+  }
+
   /**
    * Reads a cursor.
    *

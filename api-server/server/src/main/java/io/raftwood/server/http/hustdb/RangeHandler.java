@@ -125,7 +125,7 @@ public final class RangeHandler {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "separator");
     }
     folders.ifPresent(cut -> selection.varint(cut.start()).sized(cut.separator()));
-    CursorText cursors = new CursorText(table, selection.toBytes());
+    CursorText cursors = new CursorText(call.database(), table, selection.toBytes());
     return new Asked(
         table,
         names,

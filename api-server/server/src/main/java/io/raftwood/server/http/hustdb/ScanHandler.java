@@ -54,8 +54,9 @@ public final class ScanHandler {
         reads,
         () ->
             ClusterScan.page(groups, request, options)
-                .thenApply(
-                    page -> reply(request, page.value()).freshAs(page, options.consistency())));
+                .thenApply(page ->
+                    reply(call.database(), request, page.value())
+                        .freshAs(page, options.consistency())));
   }
 
   private ClusterScan.Request request(ApiExchange call) {
@@ -68,7 +69,8 @@ public final class ScanHandler {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "limit");
     }
     boolean withValues = !parameters.flag(query, "noval", true);
-    Optional<ScanCursor> cursor = cursorText(call).map(new CursorText(table, prefix)::read);
+    Optional<ScanCursor> cursor =
+        cursorText(call).map(new CursorText(call.database(), table, prefix)::read);
     return new ClusterScan.Request(table, prefix, cursor, (int) limit, withValues);
   }
 
@@ -80,8 +82,8 @@ public final class ScanHandler {
     return Optional.of(new String(call.body().unsafeArray(), StandardCharsets.ISO_8859_1).strip());
   }
 
-  private static Reply reply(ClusterScan.Request request, ClusterScan.Page page) {
-    String cursor = new CursorText(request.table(), request.prefix()).json(page.next());
+  private static Reply reply(int database, ClusterScan.Request request, ClusterScan.Page page) {
+    String cursor = new CursorText(database, request.table(), request.prefix()).json(page.next());
     return Reply.body(Outcome.OK, ListingJson.ofScan(page.records(), cursor), JSON_TYPE);
   }
 }
