@@ -37,6 +37,8 @@ public final class BackupRefusals implements ApiRefusals {
         return "the restore is no longer in progress; run it again";
       case "no-such-tree":
         return "there is no tree of that name; a line of kind tree must come before its entries";
+      case "level-too-low":
+        return "not available until the whole cluster is upgraded (" + reply.error() + ")";
       case "unknown-path":
         return ApiRefusals.unknownPath(request, reply);
       default:

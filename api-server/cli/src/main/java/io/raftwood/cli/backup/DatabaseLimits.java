@@ -9,6 +9,7 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.Gaps;
 import io.raftwood.server.response.DatabasesResponse;
 import java.util.List;
+import java.util.Optional;
 
 /** The size limits of a cluster's databases. Methods throw {@link CommandFailedException}. */
 public record DatabaseLimits(CommandSession session) {
@@ -25,6 +26,13 @@ public record DatabaseLimits(CommandSession session) {
     return listing().databases().stream()
         .filter(one -> one.limit() > 0)
         .map(one -> new Limit(one.database(), one.limit(), one.policy()))
+        .toList();
+  }
+
+  /** The same, or {@code only} that of one database. */
+  public List<Limit> of(Optional<Integer> only) {
+    return all().stream()
+        .filter(limit -> only.isEmpty() || only.get() == limit.database())
         .toList();
   }
 

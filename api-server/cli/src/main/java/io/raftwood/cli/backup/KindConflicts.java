@@ -25,14 +25,17 @@ final class KindConflicts {
   private static final int TABLES_MAX = 100_000;
   private static final int SHOWN_MAX = 20;
 
-  private final Map<Bytes, Map<RecordKind, Long>> suspects = new TreeMap<>();
+  private final Map<String, Map<RecordKind, Long>> suspects = new TreeMap<>();
+
+  /** A record of {@code kind} in the table that people know as {@code table}. */
+  private record InTable(String table, RecordKind kind) {}
 
   /** Notes the tables in a page of which some records were rejected. */
   void suspect(Bytes page) {
     if (suspects.size() < TABLES_MAX) {
       inTables(page)
-          .forEach(
-              id -> suspects.computeIfAbsent(id.table(), table -> new EnumMap<>(RecordKind.class)));
+          .forEach(one ->
+              suspects.computeIfAbsent(one.table(), table -> new EnumMap<>(RecordKind.class)));
     }
   }
 
@@ -46,14 +49,14 @@ final class KindConflicts {
     return suspects.entrySet().stream()
         .filter(table -> table.getValue().size() > 1)
         .limit(SHOWN_MAX)
-        .map(table -> "table " + table.getKey().toUtf8() + " has " + describe(table.getValue()))
+        .map(table -> "table " + table.getKey() + " has " + describe(table.getValue()))
         .toList();
   }
 
   private void count(Bytes page) {
     inTables(page)
-        .filter(id -> suspects.containsKey(id.table()))
-        .forEach(id -> suspects.get(id.table()).merge(id.kind(), 1L, Long::sum));
+        .filter(one -> suspects.containsKey(one.table()))
+        .forEach(one -> suspects.get(one.table()).merge(one.kind(), 1L, Long::sum));
   }
 
   private static String describe(Map<RecordKind, Long> counts) {
@@ -64,11 +67,17 @@ final class KindConflicts {
         .collect(Collectors.joining(" and "));
   }
 
-  private static Stream<RecordId> inTables(Bytes page) {
+  private static Stream<InTable> inTables(Bytes page) {
     return ArchivePage.decodeItems(page).stream()
-        .map(item -> DatabaseItem.decode(item).item())
-        .filter(item -> !ElementItem.isOne(item))
-        .map(item -> RecordItem.decode(item).id())
-        .filter(id -> id.kind().inTable());
+        .map(DatabaseItem::decode)
+        .filter(whole -> !ElementItem.isOne(whole.item()))
+        .map(KindConflicts::inTable)
+        .filter(one -> one.kind().inTable());
+  }
+
+  private static InTable inTable(DatabaseItem whole) {
+    RecordId id = RecordItem.decode(whole.item()).id();
+    String place = whole.database() == 0 ? "" : " in database " + whole.database();
+    return new InTable(id.table().toUtf8() + place, id.kind());
   }
 }

@@ -13,6 +13,7 @@ import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.transfer.hustdb.MoveDisplay;
 import io.raftwood.cli.transfer.hustdb.WayBackOptions;
 import io.raftwood.cli.transfer.item.ItemLines;
+import io.raftwood.cli.transfer.source.DatabaseChoice;
 import io.raftwood.redis.rdb.RdbVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "  raftwood export all.jsonl --rate 20",
+      "  raftwood export shop.jsonl --database 3",
       "  raftwood export --format rdb dump.rdb",
       "  raftwood export - | gzip >all.jsonl.gz",
       "  raftwood export --to-hustdb 10.0.9.1:8082 --dry-run",
@@ -53,6 +55,12 @@ public final class ExportCommand implements Callable<Integer> {
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
   @Mixin private RequestFlags options;
+
+  @Option(
+      names = "--database",
+      paramLabel = "N",
+      description = "Only this database, 0 to 15: its keys, tables, trees and limit.")
+  private Optional<Integer> database = Optional.empty();
 
   @Option(names = "--structure", description = "Include tree nodes.")
   private boolean structure;
@@ -90,6 +98,7 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    database.ifPresent(number -> DatabaseChoice.require("--database", number));
     Optional<RdbVersion> rdb = rdbVersion();
     if (hustdb.isGiven() ? file != null || structure || rdb.isPresent() : file == null) {
       throw CommandFailedException.usage("give either FILE, or --to-hustdb without a format");
@@ -99,7 +108,8 @@ public final class ExportCommand implements Callable<Integer> {
     if (hustdb.isGiven()) {
       try (MoveDisplay display =
           new MoveDisplay(spec.commandLine(), streams, rate.mibPerSecond())) {
-        hustdb.run(session, Duration.ofSeconds(options.timeoutSeconds()), display);
+        hustdb.run(
+            session, database.orElse(0), Duration.ofSeconds(options.timeoutSeconds()), display);
       }
     } else {
       toFile(session, rdb);
@@ -116,8 +126,11 @@ public final class ExportCommand implements Callable<Integer> {
       ClusterReader.run(
           session,
           rdb.isPresent()
-              ? new RdbExport(session, pace, path, streams.out(), rdb.get(), withJson)::run
-              : new LinesExport(session, pace, path, streams.out(), new ItemLines(structure))::run);
+              ? new RdbExport(session, pace, database, path, streams.out(), rdb.get(), withJson)
+                  ::run
+              : new LinesExport(
+                      session, pace, database, path, streams.out(), new ItemLines(structure))
+                  ::run);
     } catch (IOException e) {
       throw failure(e);
 

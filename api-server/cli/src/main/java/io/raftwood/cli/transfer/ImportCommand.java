@@ -66,16 +66,17 @@ import picocli.CommandLine.Spec;
       "Imports into a running cluster: a backup, the JSON lines that 'raftwood export' writes or an"
           + " RDB file of Redis (FILE, also gzipped; - is"
           + " standard input), or the data of a running hustdb or Redis. Needs the admin role.",
-      "Of a backup or an export it takes everything, or what --from-database, --match, --table and"
-          + " --tree select. From Redis or Valkey it copies the keys of all built-in types."
-          + " A database keeps its number.",
+      "Of a backup or an export it takes everything, or what --database, --from-database, --match,"
+          + " --table and --tree select. From Redis or Valkey it copies the keys of all"
+          + " built-in types. A database keeps its number.",
       "A key that exists is kept, or with --overwrite replaced whole. Revisions and tree node ids are new.",
       "What is left out or missed is named, and the exit code is then 1."
     },
     footer = {
       "",
       "  raftwood import all.jsonl",
-      "  raftwood import monday.backup --from-database 3 --dry-run",
+      "  raftwood import monday.backup --database 3 --dry-run",
+      "  raftwood import monday.backup --database 0 --to-database 3",
       "  raftwood import dump.rdb",
       "  raftwood import --from-hustdb 10.0.9.1:8082 --ttl session:=30d",
       "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
@@ -154,6 +155,7 @@ public final class ImportCommand implements Callable<Integer> {
             new MoveDisplay(spec.commandLine(), streams, rate.mibPerSecond())) {
           hustdb.run(
               session,
+              from.databaseForHustdb(),
               from.identity(),
               Duration.ofSeconds(options.timeoutSeconds()),
               state,

@@ -6,7 +6,6 @@ import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.transfer.cluster.RecordPages;
 import io.raftwood.cli.transfer.item.ItemLines;
-import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -18,12 +17,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Exports the cluster as JSON lines, all of one moment. Methods throw {@link
+ * Exports the cluster, or one database, as JSON lines, all of one moment. Methods throw {@link
  * CommandFailedException}.
  */
 final class LinesExport {
   private final CommandSession session;
   private final TransferProgress pace;
+  private final Optional<Integer> database;
   private final Optional<Path> file;
   private final OutputStream standardOutput;
   private final ItemLines items;
@@ -35,11 +35,13 @@ final class LinesExport {
   LinesExport(
       CommandSession session,
       TransferProgress pace,
+      Optional<Integer> database,
       Optional<Path> file,
       OutputStream standardOutput,
       ItemLines items) {
     this.session = session;
     this.pace = pace;
+    this.database = database;
     this.file = file;
     this.standardOutput = standardOutput;
     this.items = items;
@@ -52,7 +54,7 @@ final class LinesExport {
     }
     lines = 0;
     try (ExportFile out = ExportFile.to(file, standardOutput)) {
-      List<DatabaseLimits.Limit> limits = new DatabaseLimits(session).all();
+      List<DatabaseLimits.Limit> limits = new DatabaseLimits(session).of(database);
       // The head waits for the first item: until then, standard output can start over too.
       Consumer<String> sink =
           line -> {
@@ -65,9 +67,10 @@ final class LinesExport {
       RecordPages.readWithTrees(
           source,
           pace,
+          database,
           (item, clockMillis) -> sink.accept(ItemLines.ofRecords(item)),
           text -> sink.accept(ItemLines.ofLibrary(text)),
-          item -> items.of(TreeItem.decode(item)).ifPresent(sink));
+          item -> items.of(item).ifPresent(sink));
       sink.accept(ItemLines.END);
       out.done();
     }

@@ -10,16 +10,22 @@ import io.raftwood.cli.transfer.cluster.RecordPages;
 import io.raftwood.cli.transfer.state.LeftOutKeys;
 import io.raftwood.redis.rdb.RdbVersion;
 import io.raftwood.redis.rdb.RdbWriter;
+import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Exports the cluster as an RDB file. Methods throw {@link CommandFailedException}. */
+/**
+ * Exports the cluster, or one database, as an RDB file. Methods throw {@link
+ * CommandFailedException}.
+ */
 final class RdbExport {
   private final CommandSession session;
   private final TransferProgress pace;
+  private final Optional<Integer> database;
   private final Optional<Path> file;
   private final OutputStream standardOutput;
   private final boolean withJson;
@@ -30,12 +36,14 @@ final class RdbExport {
   RdbExport(
       CommandSession session,
       TransferProgress pace,
+      Optional<Integer> database,
       Optional<Path> file,
       OutputStream standardOutput,
       RdbVersion version,
       boolean withJson) {
     this.session = session;
     this.pace = pace;
+    this.database = database;
     this.file = file;
     this.standardOutput = standardOutput;
     this.version = version;
@@ -56,20 +64,22 @@ final class RdbExport {
       if (withJson) {
         writer.includeJson();
       }
-      boolean trees =
-          RecordPages.read(
-              source,
-              pace,
-              (item, clockMillis) -> {
-                writer.add(item, clockMillis);
-                if (writer.needsNewerVersion()) {
-                  raiseVersion();
-                }
-              },
-              writer::addLibrary);
+      AtomicBoolean trees = new AtomicBoolean();
+      RecordPages.readWithTrees(
+          source,
+          pace,
+          database,
+          (item, clockMillis) -> {
+            writer.add(item, clockMillis);
+            if (writer.needsNewerVersion()) {
+              raiseVersion();
+            }
+          },
+          writer::addLibrary,
+          item -> trees.compareAndSet(false, item.item() instanceof TreeItem.Tree));
       Gaps gaps = new Gaps();
-      gaps.addAll(writer.finish(trees));
-      new DatabaseLimits(session).all().forEach(limit -> gaps.add(limit.label()));
+      gaps.addAll(writer.finish(trees.get()));
+      new DatabaseLimits(session).of(database).forEach(limit -> gaps.add(limit.label()));
       out.done();
       pace.end();
       session.warn(

@@ -9,6 +9,7 @@ import io.raftwood.cli.CliRun;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,13 +34,19 @@ class BackupRestoreTest {
           RecordId.member(table, Bytes.of('b')),
           RecordId.member(table, Bytes.of('c')),
           RecordId.member(Bytes.utf8("plain"), Bytes.of('d')));
+      // A table of the same name in another database is no conflict.
+      RecordId other = RecordId.member(table, Bytes.of('e'));
+      Bytes item =
+          new DatabaseItem(3, new RecordItem(other, 1, 1, 0, Bytes.EMPTY).encode()).encode();
+      writer.page(ArchivePage.encodeItems(List.of(item)), 1);
+      writer.endPart("data-2", 1);
       writer.finish(JSONObject.of("groups", List.of(Map.of("revision", 1))));
     }
     try (RunningEndpoint node = RunningEndpoint.start()) {
       node.isListed();
       CliRun restore = CliRun.of("backup", "restore", file.toString(), "-e", node.address());
       assertThat(restore.exitCode()).isEqualTo(1);
-      assertThat(restore.out()).contains("2 written");
+      assertThat(restore.out()).contains("3 written");
       assertThat(restore.err())
           .contains("not restored", "2 items", "table both has 1 hash field and 2 set members")
           .doesNotContain("plain");

@@ -86,7 +86,7 @@ class TransferCommandsTest {
     assertThat(run("import", "--from-hustdb", node.address(), "--match", "a*").err())
         .contains("--match is for");
     assertThat(run("import", "--from-hustdb", node.address(), "--all-databases").err())
-        .contains("are for an import from redis://");
+        .contains("is for an import from redis://");
     assertThat(run("import", "redis://" + node.address() + "/1", "--all-databases").err())
         .contains("keeps the numbers");
     assertThat(
@@ -104,14 +104,25 @@ class TransferCommandsTest {
     String lines = Files.writeString(file, keys("k", 12)).toString();
     assertThat(run("import", lines, "--to-database", "3").err()).contains("needs --from-database");
     assertThat(run("import", lines, "--from-database", "16").err()).contains("must be 0 to 15");
+    assertThat(run("import", lines, "--database", "-1").err()).contains("must be 0 to 15");
+    assertThat(run("export", "-", "--database", "16").err()).contains("must be 0 to 15");
+    for (String other : List.of("--from-database=3", "--all-databases")) {
+      assertThat(run("import", lines, "--database=3", other).err()).contains("give only one of");
+    }
+    CliRun absent = run("import", lines, "--database", "3");
+    assertThat(absent.exitCode()).isOne();
+    assertThat(absent.err()).contains("has no data in database 3");
+    assertThat(run("import", lines, "--database", "3", "--tree", "t").err())
+        .contains("has no tree t in database 3");
     assertThat(run("import", lines, "--keep-existing", "--overwrite").err())
         .contains("give either");
 
     assertThat(run("import", lines, "--match", "k1?").out()).contains("imported: 3 written");
     Files.writeString(file, "REDIS0010");
     for (String source : List.of(lines, "redis://" + node.address())) {
-      assertThat(run("import", source, "--dry-run").err())
-          .contains("are for a backup or an export");
+      for (String option : List.of("--dry-run", "--database=3")) {
+        assertThat(run("import", source, option).err()).contains("are for a backup or an export");
+      }
     }
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.fixtures.FreePorts;
+import io.raftwood.it.Await;
+import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere.Ending;
 import io.raftwood.it.EmbeddedCluster;
@@ -16,8 +18,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,8 +54,15 @@ class EveryTransferTest {
           "export --format rdb",
           "export --format rdb --rdb-json");
 
-  /** The only sample that no import can bring: an imported tree has other nodes. */
-  private static final String BELOW_THE_ROOT = "deep";
+  /** Exports that select, and so need no selection to be imported. */
+  private static final List<String> OF_DATABASE_3 =
+      List.of("export --database 3", "export --database 3 --format rdb --rdb-json");
+
+  /** The only samples that no import can bring: an imported tree has other nodes. */
+  private static final List<String> BELOW_THE_ROOT = List.of("deep0", "deep3");
+
+  /** Each sample is looked for in all of them, so that none arrives in a wrong one unnoticed. */
+  private static final List<Integer> DATABASES = List.of(0, 3, 5);
 
   private static final Map<Sample, String> STORED = new HashMap<>();
   private static final Map<Sample, String> ABSENT = new HashMap<>();
@@ -59,10 +72,20 @@ class EveryTransferTest {
   private static Clients source;
   private static Clients target;
 
-  /** Options, what they select, and the database that gets the keys of database 3. */
-  record Selection(String options, Predicate<Sample> selects, int third) {
-    int databaseOf(Sample sample) {
-      return sample.database() == 3 ? third : sample.database();
+  /** What the target holds, if the last test has found that out. */
+  private static Optional<Map<Place, String>> known = Optional.empty();
+
+  private record Place(Sample sample, int database) {}
+
+  /** Options, what they select, and the database that gets that of each of the source's. */
+  record Selection(String options, Predicate<Sample> selects, IntUnaryOperator target) {
+
+    Selection(String options, Predicate<Sample> selects) {
+      this(options, selects, IntUnaryOperator.identity());
+    }
+
+    Selection to(int database) {
+      return new Selection(options + " --to-database " + database, selects, _ -> database);
     }
 
     @Override
@@ -75,11 +98,16 @@ class EveryTransferTest {
     int port = FreePorts.take(1).get(0);
     ClusterSpec spec =
         ClusterSpec.calm().withNodes(1).withDataGroups(groups).with("redis.port", "" + port);
-    return new Clients(EmbeddedCluster.start(spec, home.resolve(name)), port, new RespClient(port));
+    if (name.equals("target")) {
+      spec = spec.with("history.retention", "1h");
+    }
+    Cluster cluster = EmbeddedCluster.start(spec, home.resolve(name));
+    return new Clients(cluster, port, new RespClient(port), cluster.client(0, Cluster.READY_LIMIT));
   }
 
   private static void stop(Clients clients) throws IOException {
     clients.connection().close();
+    clients.http().close();
     clients.cluster().close();
   }
 
@@ -99,7 +127,8 @@ class EveryTransferTest {
       STORED.put(sample, sample.read().on(source, sample.database()));
       assertThat(STORED.get(sample)).as(sample.name()).isNotEqualTo(ABSENT.get(sample));
     }
-    FORMATS.forEach(format -> SAVES.put(format, source.run(format + " " + fileOf(format))));
+    Stream.concat(FORMATS.stream(), OF_DATABASE_3.stream())
+        .forEach(format -> SAVES.put(format, source.run(format + " " + fileOf(format))));
   }
 
   @AfterAll
@@ -110,12 +139,22 @@ class EveryTransferTest {
 
   @BeforeEach
   void emptyTheTarget() throws IOException {
+    for (Place place : (known.isPresent() ? known.get() : contents()).keySet()) {
+      place.sample().remove().on(target, place.database());
+    }
+    known = Optional.empty();
+  }
+
+  /** The samples that the target has, as they read. */
+  private static Map<Place, String> contents() throws IOException {
+    Map<Place, String> contents = new HashMap<>();
     for (Sample sample : SAMPLES) {
-      sample.remove().on(target, sample.database());
-      if (sample.database() == 3) {
-        sample.remove().on(target, 5);
+      for (int database : sample.scope() == Scope.LIBRARY ? List.of(0) : DATABASES) {
+        contents.put(new Place(sample, database), sample.read().on(target, database));
       }
     }
+    contents.entrySet().removeIf(one -> one.getValue().equals(ABSENT.get(one.getKey().sample())));
+    return contents;
   }
 
   private static Ending importing(Path file, String options) {
@@ -123,33 +162,55 @@ class EveryTransferTest {
   }
 
   static Stream<Arguments> pairs() {
+    Predicate<Sample> ofRedis =
+        sample -> sample.scope() != Scope.TABLE && sample.scope() != Scope.TREE;
+    Selection third = new Selection("--from-database 3", ofRedis.and(in(3)));
     List<Selection> ofKeys =
         List.of(
-            new Selection("", sample -> true, 3),
+            new Selection("", _ -> true),
+            new Selection("--all-databases", ofRedis),
+            third,
+            third.to(5),
+            new Selection("--match key-*", sample -> sample.name().startsWith("key-")));
+    List<Selection> named = List.of(byName("", 0, Scope.TABLE), byName("", 0, Scope.TREE));
+    Selection whole = new Selection("--database 3", in(3));
+    Selection part = byName("--database 3 --match key-s* ", 3, Scope.TABLE);
+    List<Selection> ofDatabase =
+        List.of(
+            whole,
+            new Selection(whole.options(), in(3).and(sample -> sample.scope() != Scope.LIMIT))
+                .to(0),
+            new Selection("--database 0", in(0)).to(3),
             new Selection(
-                "--all-databases",
-                sample -> sample.scope() != Scope.TABLE && sample.scope() != Scope.TREE,
-                3),
-            new Selection("--from-database 3", sample -> sample.database() == 3, 3),
-            new Selection("--from-database 3 --to-database 5", sample -> sample.database() == 3, 5),
-            new Selection("--match key-*", sample -> sample.name().startsWith("key-"), 3));
-    List<Selection> named = List.of(byName("--table", Scope.TABLE), byName("--tree", Scope.TREE));
-    return FORMATS.stream()
-        .flatMap(format ->
-            Stream.concat(ofKeys.stream(), format.contains("rdb") ? Stream.of() : named.stream())
-                .map(selection -> Arguments.of(format, selection)));
+                part.options(), part.selects().or(sample -> sample.name().startsWith("key-s"))),
+            byName("--database 3 ", 3, Scope.TREE).to(5));
+    return Stream.of(
+            each(FORMATS, ofKeys),
+            each(FORMATS.stream().filter(format -> !format.contains("rdb")).toList(), named),
+            each(List.of(BACKUP, EXPORT), ofDatabase),
+            each(OF_DATABASE_3, List.of(new Selection("", in(3)))))
+        .flatMap(pairs -> pairs);
   }
 
-  private static Selection byName(String option, Scope scope) {
+  private static Stream<Arguments> each(List<String> formats, List<Selection> selections) {
+    return formats.stream()
+        .flatMap(format -> selections.stream().map(selection -> Arguments.of(format, selection)));
+  }
+
+  private static Predicate<Sample> in(int database) {
+    return sample -> sample.database() == database && sample.scope() != Scope.LIBRARY;
+  }
+
+  private static Selection byName(String options, int database, Scope scope) {
     Predicate<Sample> selects =
-        sample -> sample.scope() == scope && !sample.name().equals(BELOW_THE_ROOT);
+        in(database)
+            .and(sample -> sample.scope() == scope && !BELOW_THE_ROOT.contains(sample.name()));
     return new Selection(
         SAMPLES.stream()
             .filter(selects)
-            .map(sample -> option + " " + sample.name())
-            .collect(Collectors.joining(" ")),
-        selects,
-        3);
+            .map(sample -> (scope == Scope.TABLE ? "--table " : "--tree ") + sample.name())
+            .collect(Collectors.joining(" ", options, "")),
+        selects);
   }
 
   @ParameterizedTest
@@ -162,20 +223,23 @@ class EveryTransferTest {
             .filter(ending -> ending.exitCode() != 0)
             .map(Ending::err)
             .collect(Collectors.joining());
+    known = Optional.of(contents());
+    Map<Place, String> unexpected = new HashMap<>(known.get());
     List<String> lacking = new ArrayList<>();
-    for (Sample sample : SAMPLES) {
-      String arrived = sample.read().on(target, selection.databaseOf(sample));
-      if (!selection.selects().test(sample)) {
-        assertThat(arrived).as(sample.name()).isEqualTo(ABSENT.get(sample));
-      } else if (!arrived.equals(STORED.get(sample))) {
+    for (Sample sample : SAMPLES.stream().filter(selection.selects()).toList()) {
+      String arrived =
+          unexpected.remove(new Place(sample, selection.target().applyAsInt(sample.database())));
+      if (!STORED.get(sample).equals(arrived)) {
         lacking.add(sample.name());
-        // An RDB export does not read the trees.
-        boolean unread = format.contains("rdb") && sample.scope() == Scope.TREE;
+        // An RDB export does not name each tree.
+        boolean unnamed = format.contains("rdb") && sample.scope() == Scope.TREE;
         assertThat(failures)
             .as("%s is %s", sample.name(), arrived)
-            .contains(unread ? "the trees" : sample.name());
+            .contains(unnamed ? "the trees" : sample.name());
       }
     }
+    assertThat(unexpected).isEmpty();
+
     if (format.contains("rdb")) {
       assertThat(lacking)
           .filteredOn(name -> name.startsWith("key-"))
@@ -220,17 +284,22 @@ class EveryTransferTest {
         "XADD key-stream 9-9 f v",
         "SET key-set other",
         "SADD key-json other");
-    String oak = "'prop_name':'owner','node_id':'" + target.tree("create", "'tree_id':'oak'") + "'";
-    target.tree("casmetaprop", oak + ",'value':'newer'");
-    target.tree("create", "'tree_id':'fruit'");
-    target.tree("insert", "'tree_id':'fruit','key':2,'value':'newer'");
-    target.post("/hset?tb=fields&key=a", "newer");
+    for (int database : List.of(0, 3)) {
+      String root = target.tree(database, "create", "'tree_id':'oak" + database + "'");
+      target.tree(
+          database, "casmetaprop", "'prop_name':'owner','value':'newer','node_id':'" + root + "'");
+      String fruit = "'tree_id':'{t}fruit" + database + "'";
+      target.tree(database, "create", fruit);
+      target.tree(database, "insert", fruit + ",'key':2,'value':'newer'");
+      target.post(database, "/hset?key=a&tb=fields" + database, "newer");
+    }
+
     Map<Sample, String> existing = new HashMap<>();
     for (Sample sample : SAMPLES) {
       existing.put(sample, sample.read().on(target, sample.database()));
     }
     existing.entrySet().removeIf(one -> one.getValue().equals(ABSENT.get(one.getKey())));
-    assertThat(existing).hasSize(9);
+    assertThat(existing).hasSize(12);
 
     importing(fileOf(format), "");
     for (Sample sample : existing.keySet()) {
@@ -251,15 +320,98 @@ class EveryTransferTest {
     }
   }
 
-  @Test
-  void aTableOfAnotherKindIsNamed() throws IOException {
-    target.post("/sadd?tb=fields", "a");
-    Ending imported = importing(fileOf(EXPORT), "--table fields --table scores");
-    target.post("/srem?tb=fields", "a");
+  @ParameterizedTest
+  @CsvSource({"0,table fields0", "3,'database 3, table fields3'"})
+  void aTableOfAnotherKindIsNamed(int database, String name) throws IOException {
+    target.post(database, "/sadd?tb=fields" + database, "a");
+    Ending imported =
+        importing(
+            fileOf(EXPORT),
+            "--database %1$d --table fields%1$d --table scores%1$d".formatted(database));
+    target.post(database, "/srem?tb=fields" + database, "a");
     assertThat(imported.exitCode()).isOne();
-    assertThat(imported.err())
-        .contains("table fields: it is of another kind")
-        .doesNotContain("scores");
+    assertThat(imported.err()).contains(name + ": it is of another kind").doesNotContain("scores");
+  }
+
+  @Test
+  void aComparisonOfKeysPassesOverTablesAndTrees() {
+    Ending compared =
+        source.run(
+            "import %s --verify --state %s"
+                .formatted(fileOf("export --format rdb --rdb-json"), home.resolve("state")));
+    assertThat(compared.out()).contains("equal, 1 not");
+    assertThat(compared.err()).contains("key-bloom");
+  }
+
+  @Test
+  void whatStaysBehindByDesignIsMentioned() {
+    assertThat(importing(fileOf(EXPORT), "--from-database 3 --dry-run").err())
+        .contains("database 3 also has tables or trees");
+    assertThat(importing(fileOf(EXPORT), "--database 3 --to-database 0 --dry-run").err())
+        .contains("the limit of database 3", "stays behind");
+  }
+
+  @Test
+  void anApplicationMovesOutOfDatabase0AndADropIsUndone(@TempDir Path directory) throws Exception {
+    List<Sample> own =
+        SAMPLES.stream().filter(in(0)).filter(one -> !BELOW_THE_ROOT.contains(one.name())).toList();
+    for (Sample sample : own) {
+      sample.write().on(target, 0);
+    }
+    Path file = directory.resolve("move.jsonl");
+    target.run("export " + file + " --database 0").ok();
+    target.run("import " + file + " --database 0 --to-database 3 --dry-run").ok();
+    target.run("import " + file + " --database 0 --to-database 3").ok();
+    for (Sample sample : own) {
+      sample.remove().on(target, 0);
+    }
+
+    Map<Place, String> moved =
+        own.stream().collect(Collectors.toMap(sample -> new Place(sample, 3), STORED::get));
+    assertThat(contents()).isEqualTo(moved);
+
+    Await.until(
+        "history",
+        Cluster.READY_LIMIT,
+        () -> target.run("backup history -o json").out().contains("\"now\""),
+        target.cluster()::logs);
+    long before = target.cluster().status(0).replicas("data-0").getFirst().indexes().applied();
+    target.tree(3, "drop", "'tree_id':'oak0'");
+    target.post(3, "/srem?tb=members0", "a");
+    Path past = directory.resolve("before.backup");
+    target.run("backup save " + past + " --at data-0=" + before).ok();
+    target.run("import " + past + " --database 3").ok();
+    assertThat(contents()).isEqualTo(moved);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"'kind':'field','table':'t','field':'f'", "'kind':'entry','tree':'t','key':'k'"})
+  void tablesAndTreesMustFitIntoTheLimit(String members, @TempDir Path directory)
+      throws IOException {
+    String line = "{" + members.replace('\'', '"') + ",\"value\":\"" + "v".repeat(30_000) + "\"}\n";
+    Path file = Files.writeString(directory.resolve("large"), line.repeat(40));
+    target.run("admin databases limit 5 1MiB --policy allkeys-lru").ok();
+    Ending refused = importing(file, "--database 0 --to-database 5");
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.err()).contains("nothing was imported", "cause eviction");
+  }
+
+  @Test
+  void anImportOfATreeResumesInItsDatabase(@TempDir Path directory) throws IOException {
+    String lines =
+        IntStream.range(0, 2100)
+            .mapToObj(
+                key -> "{'kind':'entry','db':3,'tree':'long','key':" + key + ",'value':'v'}\n")
+            .collect(Collectors.joining("", "{'kind':'tree','db':3,'tree':'long'}\n", ""))
+            .replace('\'', '"');
+    Path file = directory.resolve("file");
+    String options = "--database 3 --to-database 5";
+    assertThat(importing(Files.writeString(file, lines + "oops"), options).exitCode()).isOne();
+    Ending rest = importing(Files.writeString(file, lines), options);
+    assertThat(target.tree(5, "drop", "'tree_id':'long'")).isNotEqualTo("null");
+    assertThat(rest.ok()).contains("0 written, 101 kept");
+    assertThat(rest.err()).contains("lines 1 to 2000 are already imported");
   }
 
   @Test

@@ -47,6 +47,9 @@ class HustdbMoveTest {
   private final FakeHustdb hustdb = new FakeHustdb(3);
   private final HustdbClient client = cluster.client(0, Duration.ofSeconds(30));
 
+  /** Where the move goes. */
+  private int database;
+
   /** A record as a client names it: {@code kind} indexes the lists of calls. */
   private record Named(int kind, String query, String member, boolean mayExpire) {}
 
@@ -90,7 +93,7 @@ class HustdbMoveTest {
                     password("huststore"),
                     password("nodepw"),
                     state(),
-                    options));
+                    (database == 0 ? "" : "--to-database " + database + " ") + options));
   }
 
   private Ending back(String options) throws IOException {
@@ -98,7 +101,10 @@ class HustdbMoveTest {
         .run(
             "export --to-hustdb %s --to-user huststore --to-password-file %s --state %s %s"
                 .formatted(
-                    hustdb.address(FakeHustdb.FRONT), password("huststore"), state(), options));
+                    hustdb.address(FakeHustdb.FRONT),
+                    password("huststore"),
+                    state(),
+                    (database == 0 ? "" : "--database " + database + " ") + options));
   }
 
   private Path state() {
@@ -128,7 +134,8 @@ class HustdbMoveTest {
 
   private HttpReply ask(String uri, String body) {
     try {
-      return client.request("POST", uri, body.getBytes(StandardCharsets.ISO_8859_1));
+      return client.request(
+          "POST", "/db/" + database + uri, body.getBytes(StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -206,6 +213,42 @@ class HustdbMoveTest {
     back("").ok();
     assertEqualReads(all);
     assertThat(back("").ok()).contains("0 written, 0 deleted");
+  }
+
+  @Test
+  void aMoveIntoAnotherDatabaseLeavesTheOthersAlone() throws IOException {
+    List<Named> all = names(10);
+    change(this::inRaftwood, all, all.size(), List.of(3000));
+    String others = new CommandsHere(cluster).run("export - --database 0").ok();
+
+    database = 3;
+    change(this::inHustdb, all, 2 * all.size(), List.of(3000));
+    move(RULES).ok();
+    change(this::inHustdb, all, all.size(), List.of(3000));
+    assertThat(move(RULES + " --final").ok()).contains("both sides are equal");
+    assertEqualReads(all);
+    change(this::inRaftwood, all, all.size(), List.of(3000));
+    assertThat(failure(move(RULES), 1)).contains("database 3 has changes");
+    back("").ok();
+    assertEqualReads(all);
+    assertThat(new CommandsHere(cluster).run("export - --database 0").ok()).isEqualTo(others);
+
+    // Against another database, every record would count as deleted.
+    database = 0;
+    assertThat(failure(back(""), 1)).contains("a move into database 3, not 0");
+    assertThat(failure(move(RULES), 1)).contains("a move into database 3, not 0");
+    all.forEach(name -> inRaftwood(DELETES.get(name.kind) + name.query, name.member));
+    database = 3;
+  }
+
+  @Test
+  void aMoveCausesNoEviction() throws IOException {
+    database = 4;
+    CommandsHere commands = new CommandsHere(cluster);
+    commands.run("admin databases limit 4 1MiB --policy allkeys-lru").ok();
+    inHustdb("/hset?tb=large&key=a", "v".repeat(2 << 20));
+    assertThat(failure(move("--no-ttl"), 1)).contains("cause eviction");
+    commands.run("admin databases limit 4 none").ok();
   }
 
   @Test

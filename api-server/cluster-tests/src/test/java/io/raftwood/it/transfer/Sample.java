@@ -3,6 +3,8 @@ package io.raftwood.it.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
+import io.raftwood.bench.client.HttpReply;
+import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.transfer.item.ImportItem;
@@ -13,8 +15,10 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.server.response.DatabasesResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -24,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param name by which a command names it
  * @param scope which options select it
- * @param database of a key or a limit
+ * @param database in which the source has it
  */
 record Sample(String name, Scope scope, int database, Step write, Step read, Step remove) {
   private static final String EXPIRY = "4000000000000";
@@ -43,7 +47,7 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
   }
 
   /** The ways to one node. */
-  record Clients(Cluster cluster, int redisPort, RespClient connection) {
+  record Clients(Cluster cluster, int redisPort, RespClient connection, HustdbClient http) {
     CommandsHere.Ending run(String line) {
       return new CommandsHere(cluster).run(line);
     }
@@ -57,16 +61,19 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
       return replies.toString();
     }
 
-    String post(String target, String body) throws IOException {
-      var reply = new PlainHttp(cluster).ask(0, "POST", target, "", body);
+    String post(int database, String target, String body) throws IOException {
+      HttpReply reply = ask(database, target, body);
       return reply.status() + reply.text();
     }
 
-    String tree(String call, String fields) throws IOException {
+    private HttpReply ask(int database, String target, String body) throws IOException {
+      return http.request(
+          "POST", "/db/" + database + target, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String tree(int database, String call, String fields) throws IOException {
       String line = "{'call':'dt/%s',%s}".formatted(call, fields).replace('\'', '"');
-      var body =
-          JSON.parseObject(new PlainHttp(cluster).ask(0, "POST", "/batch", "", line).text())
-              .getJSONObject("body");
+      var body = JSON.parseObject(ask(database, "/batch", line).text()).getJSONObject("body");
       return body.getIntValue("code") == 0 ? String.valueOf(body.getString("data")) : "null";
     }
   }
@@ -74,11 +81,16 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
   static List<Sample> all() {
     return Stream.of(
             Stream.of(ObjectType.values()).map(Sample::of),
-            Stream.of(RecordKind.values()).map(Sample::of),
+            Stream.of(RecordKind.values()).flatMap(Sample::of),
             Stream.of(ImportItem.class).flatMap(Sample::kinds).flatMap(Sample::others),
             Stream.of(key("zero", 0, "GET ?", "SET ? \"\\x00\\xff\"")))
         .flatMap(samples -> samples)
         .toList();
+  }
+
+  /** A table or a tree in database 0, and one in database 3. Neither name contains the other. */
+  private static Stream<Sample> twice(String name, BiFunction<String, Integer, Sample> sample) {
+    return Stream.of(0, 3).map(database -> sample.apply(name + database, database));
   }
 
   private static Stream<Class<?>> kinds(Class<?> type) {
@@ -92,16 +104,13 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
       case "StringKey", "Element", "TableRecord", "Boundary" -> Stream.of();
       case "SizeLimit" -> Stream.of(limit());
       case "LibraryText" -> Stream.of(library());
-      case "TreeStart" ->
-          Stream.of(tree("bare", 0, (at, root) -> at.tree("getdownnodes", root), (at, root) -> ""));
-      case "TreeEntry" ->
-          Stream.of(
-              tree(
-                  "fruit",
-                  3,
-                  (at, root) -> at.tree("get", "'tree_id':'fruit','key':2"),
-                  (at, root) -> ""));
-      case "TreeProperty" -> Stream.of(property("oak", 0), property("deep", 70));
+      case "TreeStart" -> twice("bare", Sample::bare);
+      case "TreeEntry" -> twice("{t}fruit", Sample::entries);
+      case "TreeProperty" ->
+          Stream.concat(
+              twice("oak", (name, database) -> property(name, database, 0)),
+              twice("deep", (name, database) -> property(name, database, 70)));
+
       default -> throw new AssertionError("add a sample of " + item);
     };
   }
@@ -129,12 +138,12 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
     };
   }
 
-  private static Sample of(RecordKind kind) {
+  private static Stream<Sample> of(RecordKind kind) {
     return switch (kind) {
-      case KEY -> key("key-string", 3, "GET ?", "SET ? text");
-      case HASH_FIELD -> table("fields", "hset?ttl=9000&key=a&", "hget?key=a&", "hdel?key=a&");
-      case SET_MEMBER -> table("members", "sadd?", "sismember?", "srem?");
-      case SORTED_SET_MEMBER -> table("scores", "zadd?score=5&", "zscore?", "zrem?");
+      case KEY -> Stream.of(key("key-string", 3, "GET ?", "SET ? text"));
+      case HASH_FIELD -> tables("fields", "hset?ttl=9000&key=a&", "hget?key=a&", "hdel?key=a&");
+      case SET_MEMBER -> tables("members", "sadd?", "sismember?", "srem?");
+      case SORTED_SET_MEMBER -> tables("scores", "zadd?score=5&", "zscore?", "zrem?");
     };
   }
 
@@ -152,10 +161,15 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
     return (at, database) -> at.redis(database, calls.replace("?", name).split("; "));
   }
 
-  private static Sample table(String name, String write, String read, String remove) {
-    Function<String, Step> call = path -> (at, database) -> at.post("/" + path + "tb=" + name, "a");
-    return new Sample(
-        name, Scope.TABLE, 0, call.apply(write), call.apply(read), call.apply(remove));
+  private static Stream<Sample> tables(String stem, String write, String read, String remove) {
+    return twice(
+        stem,
+        (name, home) -> {
+          Function<String, Step> call =
+              path -> (at, database) -> at.post(database, "/" + path + "tb=" + name, "a");
+          return new Sample(
+              name, Scope.TABLE, home, call.apply(write), call.apply(read), call.apply(remove));
+        });
   }
 
   private static Sample library() {
@@ -190,43 +204,62 @@ record Sample(String name, Scope scope, int database, Step write, Step read, Ste
         (at, database) -> at.run("admin databases limit " + database + " none").ok());
   }
 
+  /** Makes the calls on the trees of one database. */
+  private interface Trees {
+    String call(String name, String fields) throws IOException;
+  }
+
   /** A call on a tree, given the field that names its root. */
   private interface TreeStep {
-    String on(Clients cluster, String root) throws IOException;
+    String on(Trees trees, String root) throws IOException;
+  }
+
+  private static Sample bare(String name, int home) {
+    return tree(name, home, 0, (trees, root) -> trees.call("getdownnodes", root), (_, _) -> "");
+  }
+
+  private static Sample entries(String name, int home) {
+    TreeStep read = (trees, _) -> trees.call("get", "'tree_id':'" + name + "','key':2");
+    return tree(name, home, 3, read, (_, _) -> "");
   }
 
   /** Of the root, or else of the first leaf of a tree that has {@code entries}. */
-  private static Sample property(String name, int entries) {
+  private static Sample property(String name, int home, int entries) {
     TreeStep node =
-        (at, root) ->
+        (trees, root) ->
             (entries == 0
                     ? root
-                    : "'node_id':'" + JSON.parseArray(at.tree("getdownnodes", root)).get(0) + "'")
+                    : "'node_id':'"
+                        + JSON.parseArray(trees.call("getdownnodes", root)).get(0)
+                        + "'")
                 + ",'prop_name':'owner'";
     return tree(
         name,
+        home,
         entries,
-        (at, root) -> at.tree("getmetaprop", node.on(at, root)),
-        (at, root) -> at.tree("casmetaprop", node.on(at, root) + ",'value':'shop'"));
+        (trees, root) -> trees.call("getmetaprop", node.on(trees, root)),
+        (trees, root) -> trees.call("casmetaprop", node.on(trees, root) + ",'value':'shop'"));
   }
 
-  private static Sample tree(String name, int entries, TreeStep read, TreeStep more) {
+  private static Sample tree(String name, int home, int entries, TreeStep read, TreeStep more) {
     String id = "'tree_id':'" + name + "'";
     return new Sample(
         name,
         Scope.TREE,
-        0,
+        home,
         (at, database) -> {
-          String root = at.tree("create", id);
+          Trees trees = (call, fields) -> at.tree(database, call, fields);
+          String root = trees.call("create", id);
           for (int key = 0; key < entries; key++) {
-            assertThat(at.tree("insert", id + ",'value':'v','key':" + key)).isNotEqualTo("null");
+            assertThat(trees.call("insert", id + ",'value':'v','key':" + key)).isNotEqualTo("null");
           }
-          return more.on(at, "'node_id':'" + root + "'");
+          return more.on(trees, "'node_id':'" + root + "'");
         },
         (at, database) -> {
-          String root = at.tree("getroot", id);
-          return root.equals("null") ? "none" : read.on(at, "'node_id':'" + root + "'");
+          Trees trees = (call, fields) -> at.tree(database, call, fields);
+          String root = trees.call("getroot", id);
+          return root.equals("null") ? "none" : read.on(trees, "'node_id':'" + root + "'");
         },
-        (at, database) -> at.tree("drop", id));
+        (at, database) -> at.tree(database, "drop", id));
   }
 }

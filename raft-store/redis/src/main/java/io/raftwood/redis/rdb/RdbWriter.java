@@ -73,7 +73,8 @@ public final class RdbWriter implements AutoCloseable {
       begin(key, RdbCodes.STRING);
       out.string(record.value());
     } else {
-      tables.add(record.id().table());
+      String place = item.database() == 0 ? "" : " in database " + item.database();
+      tables.add(record.id().table().concat(Bytes.utf8(place)));
     }
   }
 

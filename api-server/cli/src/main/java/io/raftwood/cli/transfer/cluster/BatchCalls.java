@@ -19,14 +19,22 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Calls that may be repeated, through {@code /batch}. Throws {@link CommandFailedException}. */
-record BatchCalls(CommandSession session) {
+/**
+ * Calls in {@code database} that may be repeated, through {@code /batch}. Throws {@link
+ * CommandFailedException}.
+ */
+record BatchCalls(CommandSession session, int database) {
   private static final int LINES = 1000;
   private static final int BYTES = 1 << 20;
 
   /** The errors that answer a call. Any other leaves it open. */
   private static final Set<String> ANSWERS =
       Set.of("not-found", "wrong-kind", "no-such-tree", "compare-failed", "version-conflict");
+
+  /** Nodes of release 1.3 serve database 0 without a prefix, and refuse every path with one. */
+  static String pathIn(int database, String path) {
+    return database == 0 ? path : "/db/" + database + path;
+  }
 
   /**
    * Makes a call for each of {@code subjects}, and gives the results of each response to {@code
@@ -61,7 +69,8 @@ record BatchCalls(CommandSession session) {
 
   private List<JSONObject> send(String lines) {
     ApiRequest request =
-        ApiRequest.post("/batch", Target.CLUSTER, Retry.SEQUENTIAL).withBody(Bytes.utf8(lines));
+        ApiRequest.post(pathIn(database, "/batch"), Target.CLUSTER, Retry.SEQUENTIAL)
+            .withBody(Bytes.utf8(lines));
     return session
         .send(request)
         .body()

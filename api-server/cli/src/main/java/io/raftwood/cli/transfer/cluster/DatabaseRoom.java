@@ -35,9 +35,15 @@ public final class DatabaseRoom {
     this.target = target;
   }
 
-  /** What {@code part} adds to a database's size; {@code first} if it begins its key. */
-  public static long bytes(ImportItem.OfKey part, boolean first) {
-    return part.bytes() + (first ? part.name().length() : 0);
+  /**
+   * What {@code part} adds to a database's size; {@code first} if it begins its key. Database 0
+   * counts only keys.
+   */
+  public static long bytes(ImportItem.OfDatabase part, boolean first) {
+    if (part instanceof ImportItem.OfKey key) {
+      return key.bytes() + (first ? key.name().length() : 0);
+    }
+    return part.database() == 0 ? 0 : part.bytes();
   }
 
   private Map<Integer, Database> limited() {

@@ -3,7 +3,6 @@ package io.raftwood.cli.transfer.cluster;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.Unstored;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.PrintableBytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.ResponseBody;
@@ -59,9 +58,9 @@ public final class ImportCalls {
 
     /** That of its key or table. */
     long digest() {
-      return read instanceof ImportItem.OfKey key
-          ? Unstored.ofKey(key.database(), key.name())
-          : Unstored.ofTable(0, ((ImportItem.TableRecord) read).item().id().table());
+      return read instanceof ImportItem.TableRecord(int database, RecordItem item)
+          ? Unstored.ofTable(database, item.id().table())
+          : Unstored.ofKey(((ImportItem.OfKey) read).database(), ((ImportItem.OfKey) read).name());
     }
   }
 
@@ -76,9 +75,7 @@ public final class ImportCalls {
   /** Names the key or table of {@code item}, which the cluster has refused, to people. */
   static String gap(ImportItem item) {
     return item instanceof ImportItem.TableRecord record
-        ? "table "
-            + PrintableBytes.escaped(record.item().id().table())
-            + ": it is of another kind here"
+        ? record.table() + ": it is of another kind here"
         : item.label()
             + ": a client has changed its type meanwhile, or its elements do not fit together";
   }

@@ -9,6 +9,7 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Asks whether the cluster has an item's key. A checkpoint keeps some as witnesses, which show
@@ -34,8 +36,14 @@ public sealed interface ImportProbe {
     }
   }
 
-  /** A line for {@code /batch}. */
-  record OfCall(String text) implements ImportProbe {
+  /** A line for the {@code /batch} of a database. */
+  record OfCall(int database, String line) implements ImportProbe {
+
+    @Override
+    public String text() {
+      return database == 0 ? line : database + ":" + line;
+    }
+
     /** Accepts 403 too: an admin may lack the read role, and then cannot check. */
     private static boolean confirms(String response) {
       JSONObject result = JSON.parseObject(response);
@@ -45,25 +53,24 @@ public sealed interface ImportProbe {
 
   /** Reads a {@link #text}. */
   static ImportProbe parse(String text) {
-    String[] parts = text.split(":", 2);
-    return text.startsWith("{")
-        ? new OfCall(text)
-        : new OfKey(Integer.parseInt(parts[0]), Bytes.fromHex(parts[1]));
+    String[] parts = (text.startsWith("{") ? "0:" + text : text).split(":", 2);
+    int database = Integer.parseInt(parts[0]);
+    return parts[1].startsWith("{")
+        ? new OfCall(database, parts[1])
+        : new OfKey(database, Bytes.fromHex(parts[1]));
   }
 
-  /** The probe for any item but the start of a tree. */
+  /** The probe for a part of a key, a table's record or a tree's entry. */
   static ImportProbe of(ImportItem item) {
-    if (item instanceof ImportItem.OfKey key) {
-      return new OfKey(key.database(), key.name());
-    }
-    return item instanceof ImportItem.TableRecord record
-        ? of(record.item().id())
-        : new OfCall(call("dt/get", (ImportItem.TreeEntry) item).toString());
-  }
-
-  /** The probe for a record of database 0. */
-  static ImportProbe of(RecordId id) {
-    return new OfCall(call(id, "exist", "hexist", "sismember", "zismember").toString());
+    return switch (item) {
+      case ImportItem.OfKey key -> new OfKey(key.database(), key.name());
+      case ImportItem.TableRecord(int database, RecordItem record) ->
+          new OfCall(
+              database, call(record.id(), "exist", "hexist", "sismember", "zismember").toString());
+      case ImportItem.TreeEntry entry ->
+          new OfCall(entry.database(), call("dt/get", entry).toString());
+      default -> throw new IllegalArgumentException(item.label());
+    };
   }
 
   /** A line of a batch for {@code id}, with the one of {@code calls} that is for its kind. */
@@ -94,47 +101,51 @@ public sealed interface ImportProbe {
   static Set<ImportProbe> found(CommandSession session, List<ImportProbe> probes) {
     Set<ImportProbe> found = new HashSet<>();
     Map<Integer, List<Bytes>> keys = new TreeMap<>();
-    List<ImportProbe> calls = new ArrayList<>();
     for (ImportProbe probe : probes) {
       if (probe instanceof OfKey key) {
         keys.computeIfAbsent(key.database(), database -> new ArrayList<>()).add(key.name());
-      } else {
-        calls.add(probe);
       }
     }
+
     TargetKeys target = new TargetKeys(session);
     keys.forEach((database, names) ->
         target.present(database, names).forEach(name -> found.add(new OfKey(database, name))));
-    new BatchCalls(session)
-        .ask(
-            calls,
-            ImportProbe::text,
-            results ->
-                results.keySet().stream()
-                    .filter(call -> isFound(results.get(call)))
-                    .forEach(found::add));
+    callsOf(probes)
+        .forEach((database, calls) ->
+            new BatchCalls(session, database)
+                .ask(
+                    calls,
+                    OfCall::line,
+                    results ->
+                        results.keySet().stream()
+                            .filter(call -> isFound(results.get(call)))
+                            .forEach(found::add)));
     return found;
+  }
+
+  private static Map<Integer, List<OfCall>> callsOf(List<ImportProbe> probes) {
+    return probes.stream()
+        .filter(OfCall.class::isInstance)
+        .map(OfCall.class::cast)
+        .collect(Collectors.groupingBy(OfCall::database));
   }
 
   /** The first response that does not confirm its witness; empty if all exist. */
   static Optional<String> denied(CommandSession session, List<String> witnesses) {
-    List<ImportProbe> keys =
-        witnesses.stream().map(ImportProbe::parse).filter(OfKey.class::isInstance).toList();
+    List<ImportProbe> probes = witnesses.stream().map(ImportProbe::parse).toList();
+    List<ImportProbe> keys = probes.stream().filter(OfKey.class::isInstance).toList();
     if (!found(session, keys).containsAll(keys)) {
       return Optional.of("not-found");
     }
-    List<String> calls = witnesses.stream().filter(text -> parse(text) instanceof OfCall).toList();
-    if (calls.isEmpty()) {
-      return Optional.empty();
-    }
-    ApiRequest request =
-        ApiRequest.read("/batch", Target.CLUSTER).withBody(Bytes.utf8(String.join("\n", calls)));
-    return session
-        .send(request)
-        .body()
-        .toUtf8()
-        .lines()
+    return callsOf(probes).entrySet().stream()
+        .map(calls -> batchOf(calls.getKey(), calls.getValue()))
+        .flatMap(request -> session.send(request).text().lines())
         .filter(response -> !OfCall.confirms(response))
         .findFirst();
+  }
+
+  private static ApiRequest batchOf(int database, List<OfCall> calls) {
+    return ApiRequest.read(BatchCalls.pathIn(database, "/batch"), Target.CLUSTER)
+        .withBody(Bytes.utf8(calls.stream().map(OfCall::line).collect(Collectors.joining("\n"))));
   }
 }

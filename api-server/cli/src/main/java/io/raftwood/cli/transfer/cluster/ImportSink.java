@@ -67,7 +67,6 @@ public final class ImportSink implements ImportItem.Sink {
     return rule;
   }
 
-  /** Adds a record. Outside database 0 it must be a key. */
   @Override
   public void record(int database, RecordItem item) {
     RecordId id = item.id();
@@ -119,14 +118,14 @@ public final class ImportSink implements ImportItem.Sink {
 
   /** Creates a tree, unless it exists. */
   @Override
-  public void tree(Bytes name) {
+  public void tree(ImportItem.TreeStart start) {
     flush();
-    new TreeEntries(session).create(name);
+    new TreeEntries(session, start.database()).create(start.tree());
   }
 
   @Override
   public void entry(ImportItem.TreeEntry entry) {
-    if (!entries.isEmpty() && !entries.get(0).tree().equals(entry.tree())) {
+    if (!entries.isEmpty() && !entry.isInTreeOf(entries.getFirst())) {
       sendEntries();
     }
     entries.add(entry);
@@ -144,7 +143,9 @@ public final class ImportSink implements ImportItem.Sink {
         .ifPresentOrElse(
             gaps::add,
             () ->
-                count(new TreeEntries(session).store(property, rule == ImportRule.REPLACE, gaps)));
+                count(
+                    new TreeEntries(session, property.database())
+                        .store(property, rule == ImportRule.REPLACE, gaps)));
   }
 
   @Override
@@ -175,7 +176,8 @@ public final class ImportSink implements ImportItem.Sink {
 
   private void sendEntries() {
     if (!entries.isEmpty()) {
-      count(new TreeEntries(session).store(entries, rule == ImportRule.REPLACE));
+      int database = entries.getFirst().database();
+      count(new TreeEntries(session, database).store(entries, rule == ImportRule.REPLACE));
       entries.clear();
       entryBytes = 0;
     }

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Deletes records of database 0 that are as expected. Throws {@link CommandFailedException}. */
-public record RecordDeletes(CommandSession session) {
+/** Deletes records of a database that are as expected. Throws {@link CommandFailedException}. */
+public record RecordDeletes(CommandSession session, int database) {
   /** Deletes each record if it has its version, and returns those that have another. */
   public List<RecordId> ifUnchanged(Map<RecordId, Long> versions) {
     List<RecordId> changed = new ArrayList<>();
-    new BatchCalls(session)
+    new BatchCalls(session, database)
         .ask(
             List.copyOf(versions.keySet()),
             id ->

@@ -6,6 +6,7 @@ import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.GroupReader;
 import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.raft.Family;
 import io.raftwood.tree.structure.DatabaseTreeItem;
 import java.io.IOException;
@@ -29,7 +30,6 @@ public final class RecordPages implements ClusterReader.GroupTask {
   private Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
   private Optional<Bytes> treeCursor = Optional.of(Bytes.EMPTY);
   private boolean begun;
-  private boolean trees;
 
   private RecordPages(
       String group,
@@ -44,54 +44,47 @@ public final class RecordPages implements ClusterReader.GroupTask {
     this.items = items;
   }
 
-  /**
-   * Gives the items of all groups to {@code items}, each with the time of its view.
-   *
-   * @return whether the cluster has trees, which are not read
-   */
-  public static boolean read(
+  /** Gives the records and elements of all groups to {@code items}, with the time of their view. */
+  public static void read(
       ClusterReader cluster, TransferProgress pace, ObjLongConsumer<Bytes> items)
       throws IOException {
-    return read(cluster, pace, items, text -> {});
-  }
-
-  /** The same after giving the text of each library to {@code libraries}. */
-  public static boolean read(
-      ClusterReader cluster,
-      TransferProgress pace,
-      ObjLongConsumer<Bytes> items,
-      Consumer<Bytes> libraries)
-      throws IOException {
-    return readGroups(cluster, pace, items, libraries, Optional.empty());
+    for (ClusterSummary.Group group : cluster.cluster().groups()) {
+      cluster.read(group, new RecordPages(group.name(), pace, items, _ -> {}, Optional.empty()));
+    }
   }
 
   /**
-   * The same, but after the records of each group it gives the items of its trees to {@code trees}.
+   * The same for an export: the text of each library comes first, and the items of a group's trees
+   * after its records.
+   *
+   * @param only the one database to read, which leaves out the libraries: all databases share them
    */
   public static void readWithTrees(
       ClusterReader cluster,
       TransferProgress pace,
+      Optional<Integer> only,
       ObjLongConsumer<Bytes> items,
       Consumer<Bytes> libraries,
-      Consumer<Bytes> trees)
+      Consumer<DatabaseTreeItem> trees)
       throws IOException {
-    readGroups(cluster, pace, items, libraries, Optional.of(trees));
-  }
-
-  private static boolean readGroups(
-      ClusterReader cluster,
-      TransferProgress pace,
-      ObjLongConsumer<Bytes> items,
-      Consumer<Bytes> libraries,
-      Optional<Consumer<Bytes>> treeItems)
-      throws IOException {
-    boolean trees = false;
+    ObjLongConsumer<Bytes> records =
+        (item, clockMillis) -> {
+          if (only.isEmpty() || only.get() == DatabaseItem.decode(item).database()) {
+            items.accept(item, clockMillis);
+          }
+        };
+    Consumer<Bytes> treeItems =
+        bytes -> {
+          DatabaseTreeItem item = DatabaseTreeItem.decode(bytes);
+          if (only.isEmpty() || only.get() == item.database()) {
+            trees.accept(item);
+          }
+        };
+    Consumer<Bytes> texts = only.isEmpty() ? libraries : _ -> {};
     for (ClusterSummary.Group group : cluster.cluster().groups()) {
-      RecordPages pages = new RecordPages(group.name(), pace, items, libraries, treeItems);
-      cluster.read(group, pages);
-      trees |= pages.trees;
+      cluster.read(
+          group, new RecordPages(group.name(), pace, records, texts, Optional.of(treeItems)));
     }
-    return trees;
   }
 
   @Override
@@ -108,10 +101,7 @@ public final class RecordPages implements ClusterReader.GroupTask {
     Consumer<Bytes> records = item -> items.accept(item, clockMillis);
     cursor.ifPresent(
         after -> reader.read(Family.KV.id(), after, page -> cursor = take(page, records)));
-    if (treeItems.isEmpty()) {
-      trees =
-          reader.firstPage(Family.TREE.id()).items().stream().anyMatch(DatabaseTreeItem::isTree);
-    } else {
+    if (treeItems.isPresent()) {
       treeCursor.ifPresent(after ->
           reader.read(Family.TREE.id(), after, page -> treeCursor = take(page, treeItems.get())));
     }

@@ -20,12 +20,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Stores the entries and properties of trees. Methods throw {@link CommandFailedException}. */
-record TreeEntries(CommandSession session) {
+/**
+ * Stores the entries and properties of the trees of {@code database}. Methods throw {@link
+ * CommandFailedException}.
+ */
+record TreeEntries(CommandSession session, int database) {
   /** Creates a tree, unless it exists. */
   void create(Bytes tree) {
     session.send(
-        ApiRequest.write("/dt/create", Target.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write(
+                BatchCalls.pathIn(database, "/dt/create"), Target.CLUSTER, WriteOptions.randomKey())
             .withField("tree_id", tree));
   }
 
@@ -40,7 +44,8 @@ record TreeEntries(CommandSession session) {
                     + "\n")
             .collect(Collectors.joining());
     ApiRequest request =
-        ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write(
+                BatchCalls.pathIn(database, "/dt/load"), Target.CLUSTER, WriteOptions.randomKey())
             .with("tree_id", entries.get(0).tree())
             .withBody(Bytes.utf8(lines));
     JSONObject counts = JSON.parseObject(session.send(request).text()).getJSONObject("data");
@@ -49,7 +54,8 @@ record TreeEntries(CommandSession session) {
     if (!replace || existing == 0) {
       return new ImportCounts(inserted, 0, existing, 0, 0);
     }
-    new BatchCalls(session).ask(entries, entry -> ImportProbe.of(entry).text(), this::replace);
+    new BatchCalls(session, database)
+        .ask(entries, entry -> ImportProbe.call("dt/get", entry).toString(), this::replace);
     return new ImportCounts(inserted + existing, existing, 0, 0, 0);
   }
 
@@ -65,7 +71,7 @@ record TreeEntries(CommandSession session) {
                 .base64("old_value64", Bytes.utf8(old)));
       }
     });
-    new BatchCalls(session).ask(writes, JsonWriter::toString, results -> {});
+    new BatchCalls(session, database).ask(writes, JsonWriter::toString, results -> {});
   }
 
   /** Sets a property of a tree's root. One that exists keeps its value, unless {@code replace}. */
@@ -95,7 +101,7 @@ record TreeEntries(CommandSession session) {
 
   private JSONObject ask(JsonWriter call) {
     Map<JsonWriter, JSONObject> results = new HashMap<>();
-    new BatchCalls(session).ask(List.of(call), JsonWriter::toString, results::putAll);
+    new BatchCalls(session, database).ask(List.of(call), JsonWriter::toString, results::putAll);
     return results.get(call);
   }
 

@@ -10,6 +10,7 @@ import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.redis.machine.script.LibraryArchive;
+import io.raftwood.tree.structure.DatabaseTreeItem;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.util.Optional;
@@ -95,18 +96,20 @@ final class BackupItems implements ImportFile {
   }
 
   private Optional<ImportItem> ofTrees(Bytes bytes) {
-    TreeItem item = TreeItem.decode(bytes);
+    DatabaseTreeItem whole = DatabaseTreeItem.decode(bytes);
+    int database = whole.database();
+    TreeItem item = whole.item();
     if (item instanceof TreeItem.Tree start && !start.whole()) {
       tree = start.id().name();
-      return Optional.of(new ImportItem.TreeStart(tree));
+      return Optional.of(new ImportItem.TreeStart(database, tree));
     }
     if (item instanceof TreeItem.Property property) {
       boolean ofRoot = ImportItem.TreeProperty.isRoot(property.node());
       return Optional.of(
-          new ImportItem.TreeProperty(tree, ofRoot, property.name(), property.value()));
+          new ImportItem.TreeProperty(database, tree, ofRoot, property.name(), property.value()));
     }
     return item instanceof TreeItem.Entry entry
-        ? Optional.of(new ImportItem.TreeEntry(tree, entry.key(), entry.value()))
+        ? Optional.of(new ImportItem.TreeEntry(database, tree, entry.key(), entry.value()))
         : Optional.empty();
   }
 }

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.source.DatabaseChoice;
+import io.raftwood.cli.transfer.source.SourceOptions;
 import io.raftwood.redis.GlobPattern;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +19,16 @@ import java.util.TreeSet;
 final class ImportSelection {
   private static final String MISSING = "missing";
 
+  /** The databases whose keys are selected. */
   private final Optional<DatabaseChoice> databases;
+
+  /** What {@code --database} names. Without it, tables and trees are those of database 0. */
+  private final Optional<DatabaseChoice> named;
+
+  /** Whether all of {@link #named} is selected. */
+  private final boolean entire;
+
+  private final Set<String> warnings = new TreeSet<>();
   private final GlobPattern pattern;
   private final Set<Bytes> tables = new TreeSet<>();
   private final Set<Bytes> trees = new TreeSet<>();
@@ -30,11 +40,18 @@ final class ImportSelection {
   /** What the places lack that an earlier run has read. */
   private Optional<List<String>> missingBefore = Optional.empty();
 
-  /** Selects the union of the keys, tables and trees; everything if none is given. */
+  /**
+   * Selects the union of the keys, tables and trees. If none is given, that is all of the database
+   * that is {@code named}, or else everything.
+   */
   ImportSelection(
-      Optional<DatabaseChoice> databases, String pattern, List<String> tables, List<String> trees) {
-    this.databases = databases;
-    this.pattern = new GlobPattern(Bytes.utf8(pattern));
+      SourceOptions from, Optional<DatabaseChoice> named, List<String> tables, List<String> trees) {
+    this.named = named;
+    this.entire = named.isPresent() && !from.hasPattern() && tables.isEmpty() && trees.isEmpty();
+    this.databases =
+        named.isEmpty() ? from.selectedDatabases() : named.filter(_ -> entire || from.hasPattern());
+    this.pattern = new GlobPattern(Bytes.utf8(from.pattern()));
+
     tables.forEach(name -> this.tables.add(Bytes.utf8(name)));
     trees.forEach(name -> this.trees.add(Bytes.utf8(name)));
   }
@@ -43,9 +60,19 @@ final class ImportSelection {
     return databases.isEmpty() && tables.isEmpty() && trees.isEmpty();
   }
 
-  /** Whether it takes nothing from database 0, the only one that hustdb's clients can write. */
-  boolean isRedisAlone() {
-    return tables.isEmpty() && databases.filter(choice -> !choice.includes(0)).isPresent();
+  /**
+   * Whether database 0 gets nothing that must keep Redis' clients from flushing it. A whole other
+   * database may be that of an HTTP application, and no file tells.
+   */
+  boolean isRedisAlone(ImportFile file) {
+    return source() == 0
+        && (file.isRedisAlone()
+            || tables.isEmpty() && databases.filter(choice -> !choice.includes(0)).isPresent());
+  }
+
+  /** The database whose tables and trees can be selected. */
+  private int source() {
+    return named.map(DatabaseChoice::source).orElse(0);
   }
 
   /** Whether {@code target} gets a whole database of the file. */
@@ -66,23 +93,31 @@ final class ImportSelection {
     }
     return switch (item) {
       case ImportItem.OfKey key -> selectKey(key);
-      case ImportItem.SizeLimit(var limit) ->
-          whole()
-              .filter(choice -> choice.includes(limit.database()))
-              .map(choice ->
-                  choice.all()
-                      ? item
-                      : new ImportItem.SizeLimit(
-                          new DatabaseLimits.Limit(
-                              choice.target(), limit.bytes(), limit.policy())));
+      case ImportItem.SizeLimit(var limit) -> selectLimit(limit);
+
       // All databases share the libraries.
       case ImportItem.LibraryText _ -> whole().filter(DatabaseChoice::all).map(all -> item);
-      case ImportItem.TableRecord(var record) ->
-          Optional.of(item).filter(one -> find(record.id().table(), tables, tablesFound));
-      case ImportItem.OfTree part ->
-          Optional.of(item).filter(one -> find(part.tree(), trees, treesFound));
+      case ImportItem.TableRecord record ->
+          selectNamed(record, record.item().id().table(), tables, tablesFound);
+      case ImportItem.OfTree part -> selectNamed(part, part.tree(), trees, treesFound);
+
       case ImportItem.Boundary _ -> Optional.empty();
     };
+  }
+
+  private Optional<ImportItem> selectLimit(DatabaseLimits.Limit limit) {
+    Optional<Integer> target =
+        whole()
+            .filter(choice -> choice.includes(limit.database()))
+            .map(choice -> choice.all() ? limit.database() : choice.target());
+    // Where tables and trees begin to count, the same limit could evict the application's keys.
+    if (named.isPresent() && target.filter(to -> (to == 0) != (source() == 0)).isPresent()) {
+      warnings.add(
+          limit.label() + " stays behind: only outside database 0 do tables and trees count");
+      return Optional.empty();
+    }
+    return target.map(to ->
+        new ImportItem.SizeLimit(new DatabaseLimits.Limit(to, limit.bytes(), limit.policy())));
   }
 
   private Optional<ImportItem> selectKey(ImportItem.OfKey key) {
@@ -96,18 +131,32 @@ final class ImportSelection {
     return selected;
   }
 
-  private static boolean find(Bytes name, Set<Bytes> wanted, Set<Bytes> found) {
+  private Optional<ImportItem> selectNamed(
+      ImportItem.OfDatabase part, Bytes name, Set<Bytes> wanted, Set<Bytes> found) {
+    int database = part.database();
+    if (database != source()) {
+      if (named.isEmpty() && whole().filter(choice -> choice.includes(database)).isPresent()) {
+        warnings.add(
+            "database " + database + " also has tables or trees, which --database imports");
+      }
+      return Optional.empty();
+    }
+    databaseFound |= entire;
     if (wanted.contains(name)) {
       found.add(name);
+    } else if (!entire) {
+      return Optional.empty();
     }
-    return found.contains(name);
+    return Optional.of(part.in(named.map(DatabaseChoice::target).orElse(0)));
   }
 
-  /** The pattern, if it is known to have matched no key. That is an answer, and not a gap. */
-  Optional<String> unmatchedPattern() {
-    boolean unmatched =
-        databases.isPresent() && whole().isEmpty() && !keyFound && missingBefore.isEmpty();
-    return unmatched ? Optional.of(pattern.text().toUtf8()) : Optional.empty();
+  /** What people may not expect of the items so far. These are answers, and not gaps. */
+  List<String> warnings(String file) {
+    List<String> all = new ArrayList<>(warnings);
+    if (databases.isPresent() && whole().isEmpty() && !keyFound && missingBefore.isEmpty()) {
+      all.add(file + " has no key that matches " + pattern.text().toUtf8());
+    }
+    return all;
   }
 
   /** Adds to a checkpoint what a resumed run needs for {@link #missing}. */
@@ -128,13 +177,15 @@ final class ImportSelection {
     List<String> missing = new ArrayList<>();
     databases
         .filter(choice -> !choice.all() && !databaseFound)
-        .ifPresent(choice -> missing.add("key in database " + choice.source()));
+        .ifPresent(
+            choice -> missing.add((entire ? "data" : "key") + " in database " + choice.source()));
+    String place = source() == 0 ? "" : " in database " + source();
     tables.stream()
         .filter(name -> !tablesFound.contains(name))
-        .forEach(name -> missing.add("table " + name.toUtf8()));
+        .forEach(name -> missing.add("table " + name.toUtf8() + place));
     trees.stream()
         .filter(name -> !treesFound.contains(name))
-        .forEach(name -> missing.add("tree " + name.toUtf8()));
+        .forEach(name -> missing.add("tree " + name.toUtf8() + place));
     missingBefore.ifPresent(missing::retainAll);
     return missing;
   }
@@ -145,10 +196,13 @@ final class ImportSelection {
       return "";
     }
     return JSON.toJSONString(
-        List.of(
-            databases.map(choice -> choice.source() + choice.description()).orElse(""),
-            pattern.text().toUtf8(),
-            tables.stream().map(Bytes::toUtf8).toList(),
-            trees.stream().map(Bytes::toUtf8).toList()));
+            List.of(
+                databases.map(choice -> choice.source() + choice.description()).orElse(""),
+                pattern.text().toUtf8(),
+                tables.stream().map(Bytes::toUtf8).toList(),
+                trees.stream().map(Bytes::toUtf8).toList()))
+        + named
+            .map(choice -> (entire ? " all of " : " in ") + choice.source() + choice.description())
+            .orElse("");
   }
 }

@@ -40,6 +40,7 @@ final class ImportSurvey {
 
   /** A Redis key, a table's record or a tree's entry, without its value. */
   private static final class Key {
+    private final int database;
     private final String label;
     private final ImportProbe probe;
     private final boolean unfinished;
@@ -47,8 +48,9 @@ final class ImportSurvey {
     private long bytes;
     private boolean live;
 
-    Key(ImportItem first, boolean unfinished) {
+    Key(ImportItem.OfDatabase first, boolean unfinished) {
       this.unfinished = unfinished;
+      database = first.database();
 
       label = first.label();
       probe = ImportProbe.of(first);
@@ -71,16 +73,17 @@ final class ImportSurvey {
 
   void add(ImportItem item) {
 
-    if (item instanceof ImportItem.LibraryText library) {
-      addLibrary(LibraryImport.name(library.text()));
-    } else if (item instanceof ImportItem.OfKey
-        || item instanceof ImportItem.TableRecord
-        || item instanceof ImportItem.TreeEntry) {
-      addKey(item);
+    switch (item) {
+      case ImportItem.LibraryText library -> addLibrary(LibraryImport.name(library.text()));
+      case ImportItem.OfTree part when !(part instanceof ImportItem.TreeEntry) ->
+          growth.merge(part.database(), DatabaseRoom.bytes(part, true), Long::sum);
+      case ImportItem.OfDatabase part -> addKey(part);
+      case ImportItem.SizeLimit _, ImportItem.Boundary _ -> {}
     }
   }
 
-  private void addKey(ImportItem item) {
+  private void addKey(ImportItem.OfDatabase item) {
+
     boolean first = previous.filter(item::continues).isEmpty();
     if (first) {
       if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
@@ -93,7 +96,7 @@ final class ImportSurvey {
     previous = Optional.of(item);
     if (!item.isExpiredAt(System.currentTimeMillis())) {
       Key key = batch.getLast();
-      key.bytes += item instanceof ImportItem.OfKey part ? DatabaseRoom.bytes(part, !key.live) : 0;
+      key.bytes += DatabaseRoom.bytes(item, !key.live);
       key.live = true;
     }
   }
@@ -123,13 +126,19 @@ final class ImportSurvey {
       } else {
         absent++;
       }
-      if (key.probe instanceof ImportProbe.OfKey name && !(exists && rule == ImportRule.KEEP)) {
-        growth.merge(
-            name.database(), room.growth(name.database(), name.name(), key.bytes), Long::sum);
+      if (!(exists && rule == ImportRule.KEEP)) {
+        growth.merge(key.database, growthBy(key), Long::sum);
       }
     }
     batch.clear();
     batchBytes = 0;
+  }
+
+  /** What a record or an entry replaces is not measured, so it counts in full. */
+  private long growthBy(Key key) {
+    return key.probe instanceof ImportProbe.OfKey name
+        ? room.growth(key.database, name.name(), key.bytes)
+        : key.bytes;
   }
 
   private void measureReplaced(List<Key> present) {

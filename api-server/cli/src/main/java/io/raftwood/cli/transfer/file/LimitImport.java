@@ -50,8 +50,9 @@ final class LimitImport {
               .formatted(limit.database(), String.join(", ", listing.unavailable())));
     }
     if (listing.databases().stream()
-        .noneMatch(
-            one -> one.database() == limit.database() && (one.keys() > 0 || one.limit() > 0))) {
+        .noneMatch(one ->
+            one.database() == limit.database()
+                && (one.keys() > 0 || one.bytes() > 0 || one.limit() > 0))) {
       pending.put(limit.database(), limit);
       // A short import works in a read-only directory.
       if (Files.isWritable(checkpoint.getParent())) {

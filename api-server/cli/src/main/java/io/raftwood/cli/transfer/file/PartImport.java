@@ -128,8 +128,7 @@ public final class PartImport {
   private void run(Optional<Path> checkpoint, TransferProgress pace, Consumer<ImportSink> report)
       throws IOException {
     ImportFile file = open(true);
-    ImportSink sink =
-        new ImportSink(session, rule, file.isRedisAlone() || selection.isRedisAlone());
+    ImportSink sink = new ImportSink(session, rule, selection.isRedisAlone(file));
     FileImport writes =
         new FileImport(
             file,
@@ -146,7 +145,9 @@ public final class PartImport {
           skipped,
           checks.get(),
           item -> {
-            if (item instanceof ImportItem.OfKey key && room.isLimited(key.database())) {
+            if (item instanceof ImportItem.OfDatabase part
+                && room.isLimited(part.database())
+                && DatabaseRoom.bytes(part, true) > 0) {
               survey.add(item);
             }
           });
@@ -212,10 +213,8 @@ public final class PartImport {
   }
 
   private void addMissing(Gaps gaps) {
-    selection
-        .unmatchedPattern()
-        .ifPresent(
-            glob -> session.warn("raftwood: " + input.name() + " has no key that matches " + glob));
+    selection.warnings(input.name()).forEach(text -> session.warn("raftwood: " + text));
+
     selection.missing().forEach(what -> gaps.add(input.name() + " has no " + what));
     backup.flatMap(VerifiedBackup::missingSlots).ifPresent(gaps::add);
   }

@@ -3,20 +3,29 @@ package io.raftwood.cli.transfer.file;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.transfer.source.SourceOptions;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of an import that only backups and exports have. */
 public final class PartOptions {
   @Option(
+      names = "--database",
+      paramLabel = "N",
+      description =
+          "Import this database of a backup or an export: its keys, tables and trees, or what"
+              + " --match, --table and --tree select of it.")
+  private Optional<Integer> database = Optional.empty();
+
+  @Option(
       names = "--table",
       paramLabel = "NAME",
-      description = "Import this hustdb table of a backup or an export. Repeatable.")
+      description = "Import this hustdb table of --database, or else of database 0. Repeatable.")
   private List<String> tables = List.of();
 
   @Option(
       names = "--tree",
       paramLabel = "NAME",
-      description = "Import this tree of a backup or an export. Repeatable.")
+      description = "Import this tree of --database, or else of database 0. Repeatable.")
   private List<String> trees = List.of();
 
   /** It names the default, and stays for the scripts that give it. */
@@ -31,9 +40,11 @@ public final class PartOptions {
 
   /** Refuses options that have no effect, or contradict {@code --overwrite}. */
   public void requireFit(boolean backupOrExport, boolean overwrite) {
-    if (!backupOrExport && (keepExisting || dryRun || !tables.isEmpty() || !trees.isEmpty())) {
+    boolean selects = database.isPresent() || !tables.isEmpty() || !trees.isEmpty();
+    if (!backupOrExport && (keepExisting || dryRun || selects)) {
       throw CommandFailedException.usage(
-          "--table, --tree, --keep-existing and --dry-run are for a backup or an export");
+          "--database, --table, --tree, --keep-existing and --dry-run"
+              + " are for a backup or an export");
     }
     if (keepExisting && overwrite) {
       throw CommandFailedException.usage("give either --keep-existing or --overwrite");
@@ -41,7 +52,7 @@ public final class PartOptions {
   }
 
   public ImportSelection selection(SourceOptions from) {
-    return new ImportSelection(from.selectedDatabases(), from.pattern(), tables, trees);
+    return new ImportSelection(from, database.map(from::wholeDatabase), tables, trees);
   }
 
   public boolean isDryRun() {

@@ -113,7 +113,7 @@ final class HustdbImport {
         },
         _ -> {});
     if (changes.sum() > 0) {
-      throw TargetRecords.writtenByClients(
+      throw target.writtenByClients(
           Plural.of(changes.sum(), "record") + ", such as '%.60s'".formatted(first));
     }
   }

@@ -3,7 +3,9 @@ package io.raftwood.cli.transfer.hustdb;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.Identity;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Gaps;
+import io.raftwood.level.Feature;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -109,14 +111,22 @@ public final class HustdbOptions {
     }
   }
 
-  /** Runs the import. {@code login} is that of the front end. */
+  /** Runs the import into {@code database}. {@code login} is that of the front end. */
   public void run(
       CommandSession session,
+      int database,
       Identity login,
       Duration timeout,
       Optional<Path> state,
       MoveDisplay display) {
     TtlRules rules = new TtlRules(keyRules, tableRules);
+    // Keys alone would arrive, but hustdb's clients could not reach them.
+    if (database != 0 && !Feature.HTTP_DATABASES.isEnabledAt(session.status().featureLevel())) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "level-too-low",
+          "hustdb's data can go only to database 0 until the whole cluster is upgraded");
+    }
     Identity ofNodes =
         nodeUser
             .map(name ->
@@ -132,7 +142,7 @@ public final class HustdbOptions {
                 new HustdbHttp(
                     node, ofNodes, timeout, "--from-node-user and --from-node-password-file"),
             gaps);
-    try (Ledger ledger = new Ledger(state.orElse(Path.of(Ledger.DEFAULT)), session)) {
+    try (Ledger ledger = new Ledger(state.orElse(Path.of(Ledger.DEFAULT)), session, database)) {
       ledger.requireSameClusters(routing.nodes());
       new HustdbImport(this, rules, nodes, ledger, session, gaps, display).run();
       gaps.addAll(ledger.omissions().summary());

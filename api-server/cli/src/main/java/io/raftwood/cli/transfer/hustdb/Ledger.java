@@ -46,6 +46,7 @@ final class Ledger implements AutoCloseable {
   private final Path directory;
   private final Path file;
   private final CommandSession session;
+  private final int database;
   private final Omissions omissions;
   private Optional<EntryFile> journal = Optional.empty();
   private long clockMillis;
@@ -58,8 +59,9 @@ final class Ledger implements AutoCloseable {
    */
   record Change(RecordId id, Optional<Stamp> before, Optional<Stamp> now) {}
 
-  /** Locks {@code directory}. */
-  Ledger(Path directory, CommandSession session) throws IOException {
+  /** Locks {@code directory}, for a move into or out of {@code database}. */
+  Ledger(Path directory, CommandSession session, int database) throws IOException {
+    this.database = database;
     this.directory = directory;
     this.file = directory.resolve("ledger");
     this.session = session;
@@ -74,13 +76,20 @@ final class Ledger implements AutoCloseable {
     return Files.exists(directory.resolve(CLUSTERS));
   }
 
-  /** Ties the directory to this cluster and these {@code nodes} of hustdb. */
+  /** Ties the directory to this cluster and database, and these {@code nodes} of hustdb. */
   void tie(List<String> nodes) {
     new TransferState(directory.resolve(CLUSTERS))
-        .saveDurably(JSONObject.of("raftwood", ClusterSummary.ask(session).id(), "hustdb", nodes));
+        .saveDurably(
+            JSONObject.of(
+                "raftwood",
+                ClusterSummary.ask(session).id(),
+                "database",
+                database,
+                "hustdb",
+                nodes));
   }
 
-  /** Against another cluster on either side, every record would count as deleted. */
+  /** Against another database, or cluster on either side, every record would count as deleted. */
   void requireSameClusters(List<String> nodes) {
     JSONObject known = new TransferState(directory.resolve(CLUSTERS)).load();
     if (!known.isEmpty()
@@ -90,6 +99,17 @@ final class Ledger implements AutoCloseable {
           ExitCode.FAILED,
           directory + " belongs to a move between other clusters: give another --state");
     }
+    if (!known.isEmpty() && known.getIntValue("database") != database) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "%s belongs to a move into database %d, not %d"
+                  .formatted(directory, known.getIntValue("database"), database)
+              + ": name that database, or give another --state");
+    }
+  }
+
+  int database() {
+    return database;
   }
 
   Omissions omissions() {
@@ -104,7 +124,7 @@ final class Ledger implements AutoCloseable {
   }
 
   /**
-   * Compares Raftwood's records in database 0 with the journal, and compacts that.
+   * Compares the records of Raftwood's database with the journal, and compacts that.
    *
    * @param withValues whether changes have their values
    * @param objects gets the name of each Redis object there, at least once
@@ -132,7 +152,9 @@ final class Ledger implements AutoCloseable {
                   cluster,
                   group,
                   pace,
-                  item -> found(item, withValues, objects).ifPresent(records::add));
+                  item ->
+                      found(DatabaseItem.decode(item), withValues, objects)
+                          .ifPresent(records::add));
             }
             clockMillis = Math.max(clockMillis, System.currentTimeMillis() + SKEW_MILLIS);
             records.drain(entries -> judge(entries, compacted, unchanged, changed));
@@ -171,10 +193,11 @@ final class Ledger implements AutoCloseable {
         });
   }
 
-  private Optional<Stamp> found(Bytes encoded, boolean withValue, Consumer<Bytes> objects) {
-    if (DatabaseItem.decode(encoded).database() != 0) {
+  private Optional<Stamp> found(DatabaseItem whole, boolean withValue, Consumer<Bytes> objects) {
+    if (whole.database() != database) {
       return Optional.empty();
     }
+    Bytes encoded = whole.item();
     if (ElementItem.isOne(encoded)) {
       objects.accept(ElementItem.decode(encoded).object());
       return Optional.empty();

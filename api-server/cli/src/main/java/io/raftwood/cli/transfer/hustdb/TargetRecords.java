@@ -6,11 +6,14 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.command.Plural;
+import io.raftwood.cli.transfer.cluster.DatabaseRoom;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
 import io.raftwood.cli.transfer.cluster.RecordDeletes;
+import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.hustdb.Entry.Role;
 import io.raftwood.cli.transfer.hustdb.Entry.Stamp;
+import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import java.util.List;
@@ -26,6 +29,7 @@ final class TargetRecords {
   private final CommandSession session;
   private final Ledger ledger;
   private final Gaps gaps;
+  private final DatabaseRoom room;
   private long written;
   private long deleted;
 
@@ -36,14 +40,16 @@ final class TargetRecords {
     this.session = session;
     this.ledger = ledger;
     this.gaps = gaps;
+    this.room = new DatabaseRoom(session, new TargetKeys(session));
   }
 
   /** The failure of a run that has found {@code what} clients have written. */
-  static CommandFailedException writtenByClients(String what) {
+  CommandFailedException writtenByClients(String what) {
     return CommandFailedException.advised(
         ExitCode.FAILED,
-        "database 0 has changes that this import has not made: " + what,
-        "it imports only into a cluster that clients do not write yet, with the same --state for each run");
+        "database " + ledger.database() + " has changes that this import has not made: " + what,
+        "it imports only into a database that clients do not write yet,"
+            + " with the same --state for each run");
   }
 
   void delete(List<Stamp> records) {
@@ -57,7 +63,7 @@ final class TargetRecords {
     }
     ledger.note(records.stream().map(stamp -> stamp.as(Role.PENDING)));
     List<RecordId> changed =
-        new RecordDeletes(session)
+        new RecordDeletes(session, ledger.database())
             .ifUnchanged(records.stream().collect(Collectors.toMap(Stamp::id, Stamp::version)));
     if (!changed.isEmpty()) {
       throw writtenByClients(PrintableBytes.escaped(Omissions.nameOf(changed.getFirst())));
@@ -69,10 +75,11 @@ final class TargetRecords {
     if (writes.isEmpty()) {
       return;
     }
+    requireRoom(writes);
     remove(writes.stream().flatMap(write -> write.before.stream()).toList());
     ledger.note(writes.stream().map(write -> write.after.as(Role.PENDING)));
     ImportSink sink = new ImportSink(session, ImportRule.KEEP, /* redisAlone= */ false);
-    writes.forEach(write -> sink.record(0, write.item));
+    writes.forEach(write -> sink.record(ledger.database(), write.item));
     sink.flush();
     written += sink.counts().written();
     gaps.addAll(sink.gaps().list());
@@ -83,6 +90,17 @@ final class TargetRecords {
     if (sink.counts().refused() == 0) {
       ledger.note(writes.stream().map(Write::after));
     }
+  }
+
+  /** Eviction would take what has just been copied. The final run notices if it has after all. */
+  private void requireRoom(List<Write> writes) {
+    room.take(
+        ledger.database(),
+        writes.stream()
+            .filter(write -> write.before.isEmpty())
+            .mapToLong(
+                write -> DatabaseRoom.bytes(ImportItem.of(ledger.database(), write.item), true))
+            .sum());
   }
 
   String summary() {

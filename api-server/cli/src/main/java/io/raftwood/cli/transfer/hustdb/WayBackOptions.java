@@ -60,7 +60,7 @@ public final class WayBackOptions {
     return !addresses.isEmpty();
   }
 
-  public void run(CommandSession session, Duration timeout, MoveDisplay display) {
+  public void run(CommandSession session, int database, Duration timeout, MoveDisplay display) {
     Path directory = state.orElse(Path.of(Ledger.DEFAULT));
     if (!Ledger.exists(directory)) {
       throw new CommandFailedException(
@@ -72,7 +72,7 @@ public final class WayBackOptions {
             .orElse(new Identity(Optional.empty(), Encryption.none()));
     FrontEnd hustdb = FrontEnd.first(addresses, login, timeout, "--to-user and --to-password-file");
     Gaps gaps = new Gaps();
-    try (Ledger ledger = new Ledger(directory, session)) {
+    try (Ledger ledger = new Ledger(directory, session, database)) {
       ledger.requireSameClusters(hustdb.routing().nodes());
       new WayBack(hustdb, ledger, display, dryRun).run();
       gaps.addAll(ledger.omissions().summary());

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A parsed export line, which may also be hand-written. Its content is taken exactly or rejected:
@@ -40,13 +41,13 @@ public final class ExportedLine {
   private static final Map<String, Set<String>> MEMBERS =
       Map.ofEntries(
           members(ItemLines.EXPORT, "part"),
-          members(ItemLines.LIMIT, "bytes", "policy", ItemLines.DATABASE),
-          members(
-              ItemLines.KEY, "key", "version", "revision", "expires", "value", ItemLines.DATABASE),
-          members(ItemLines.FIELD, "table", "field", "version", "revision", "expires", "value"),
-          members(ItemLines.MEMBER, "table", "member", "version", "revision", "expires"),
-          members(ItemLines.SCORED, "table", "member", "version", "revision", "expires", "score"),
-          members(
+          inDatabase(ItemLines.LIMIT, "bytes", "policy"),
+          inDatabase(ItemLines.KEY, "key", "version", "revision", "expires", "value"),
+          inDatabase(ItemLines.FIELD, "table", "field", "version", "revision", "expires", "value"),
+          inDatabase(ItemLines.MEMBER, "table", "member", "version", "revision", "expires"),
+          inDatabase(
+              ItemLines.SCORED, "table", "member", "version", "revision", "expires", "score"),
+          inDatabase(
               ItemLines.TREE,
               "tree",
               "root",
@@ -57,10 +58,10 @@ public final class ExportedLine {
               "height",
               "nodes",
               "nextNode"),
-          members(ItemLines.ENTRY, "tree", "key", "version", "value"),
-          members(ItemLines.PROPERTY, "tree", "node", "name", "value"),
+          inDatabase(ItemLines.ENTRY, "tree", "key", "version", "value"),
+          inDatabase(ItemLines.PROPERTY, "tree", "node", "name", "value"),
           members(ItemLines.LIBRARY, "code"),
-          members(
+          inDatabase(
               ElementLines.ELEMENT,
               "type",
               "key",
@@ -70,8 +71,7 @@ public final class ExportedLine {
               "expires",
               ElementLines.FIELD_EXPIRES,
               "value",
-              "score",
-              ItemLines.DATABASE));
+              "score"));
 
   /** An import builds the nodes of a tree anew, from its entries. */
   private static final Set<String> PASSED_OVER = Set.of("leaf", "inner");
@@ -86,6 +86,12 @@ public final class ExportedLine {
 
   private static Map.Entry<String, Set<String>> members(String kind, String... names) {
     return Map.entry(kind, Set.of(names));
+  }
+
+  private static Map.Entry<String, Set<String>> inDatabase(String kind, String... names) {
+    return members(
+        kind,
+        Stream.concat(Stream.of(names), Stream.of(ItemLines.DATABASE)).toArray(String[]::new));
   }
 
   /** Parses a line into its item, if it has one that is imported. */
@@ -115,9 +121,10 @@ public final class ExportedLine {
     return switch (kind) {
       case ItemLines.EXPORT -> boundary();
       case ItemLines.LIMIT -> limit();
-      case ItemLines.TREE -> new ImportItem.TreeStart(tree());
+      case ItemLines.TREE -> new ImportItem.TreeStart(database(), tree());
       case ItemLines.ENTRY ->
           new ImportItem.TreeEntry(
+              database(),
               tree(),
               text("key", 1, TreeLimits.KEY_BYTES_MAX),
               text("value", 0, TreeLimits.VALUE_BYTES_MAX));
@@ -156,6 +163,7 @@ public final class ExportedLine {
       throw new MalformedJsonException("a property that begins with sys. is read-only");
     }
     return new ImportItem.TreeProperty(
+        database(),
         tree(),
         node.map(ImportItem.TreeProperty::isRoot).orElse(true),
         name,

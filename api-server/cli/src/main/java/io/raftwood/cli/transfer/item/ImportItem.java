@@ -27,13 +27,20 @@ public sealed interface ImportItem {
     return false;
   }
 
-  static ImportItem of(int database, RecordItem item) {
-    return item.id().kind().inTable() ? new TableRecord(item) : new StringKey(database, item);
+  static OfDatabase of(int database, RecordItem item) {
+    return item.id().kind().inTable()
+        ? new TableRecord(database, item)
+        : new StringKey(database, item);
+  }
+
+  /** Begins the label of a table or tree. Those of database 0 are named without it. */
+  private static String place(int database) {
+    return database == 0 ? "" : "database " + database + ", ";
   }
 
   /** Takes items of every kind. */
   interface Sink extends ItemSink {
-    void tree(Bytes name);
+    void tree(TreeStart start);
 
     void entry(TreeEntry entry);
 
@@ -42,15 +49,23 @@ public sealed interface ImportItem {
     void library(Bytes text);
   }
 
-  /** A part of a key that Redis clients see. */
-  sealed interface OfKey extends ImportItem {
+  /** A part of a key, a table or a tree. */
+  sealed interface OfDatabase extends ImportItem {
+
     int database();
+
+    /** Its size; for a part of a key, without the key's name. */
+    long bytes();
+
+    OfDatabase in(int otherDatabase);
+  }
+
+  /** A part of a key that Redis clients see. */
+  sealed interface OfKey extends OfDatabase {
 
     Bytes name();
 
-    /** Its size without the key's name. */
-    long bytes();
-
+    @Override
     OfKey in(int otherDatabase);
 
     @Override
@@ -59,7 +74,7 @@ public sealed interface ImportItem {
     }
   }
 
-  /** A Redis string, which in database 0 is also a key of hustdb. */
+  /** A Redis string, which is also a key of hustdb. */
   record StringKey(int database, RecordItem item) implements OfKey {
     @Override
     public Bytes name() {
@@ -123,15 +138,27 @@ public sealed interface ImportItem {
   }
 
   /** A field or member of one of hustdb's tables. */
-  record TableRecord(RecordItem item) implements ImportItem {
+  record TableRecord(int database, RecordItem item) implements OfDatabase {
+
+    /** Its table, for people. */
+    public String table() {
+      return place(database) + "table " + PrintableBytes.escaped(item.id().table());
+    }
+
     @Override
     public String label() {
       RecordId id = item.id();
-      return "table %s, %s %s"
-          .formatted(
-              PrintableBytes.escaped(id.table()),
-              ItemLines.name(id.kind()),
-              PrintableBytes.escaped(id.name()));
+      return table() + ", " + ItemLines.name(id.kind()) + " " + PrintableBytes.escaped(id.name());
+    }
+
+    @Override
+    public long bytes() {
+      return (long) item.id().name().length() + item.value().length();
+    }
+
+    @Override
+    public OfDatabase in(int otherDatabase) {
+      return new TableRecord(otherDatabase, item);
     }
 
     @Override
@@ -141,7 +168,7 @@ public sealed interface ImportItem {
 
     @Override
     public void giveTo(Sink sink) {
-      sink.record(0, item);
+      sink.record(database, item);
     }
   }
 
@@ -175,25 +202,51 @@ public sealed interface ImportItem {
   }
 
   /** A part of a tree. */
-  sealed interface OfTree extends ImportItem {
+  sealed interface OfTree extends OfDatabase {
     Bytes tree();
 
     @Override
     default String label() {
-      return "tree " + PrintableBytes.escaped(tree());
+      return place(database()) + "tree " + PrintableBytes.escaped(tree());
     }
   }
 
   /** Comes before the tree's entries. */
-  record TreeStart(Bytes tree) implements OfTree {
+  record TreeStart(int database, Bytes tree) implements OfTree {
+
+    @Override
+    public long bytes() {
+      return tree.length();
+    }
+
+    @Override
+    public OfDatabase in(int otherDatabase) {
+      return new TreeStart(otherDatabase, tree);
+    }
+
     @Override
     public void giveTo(Sink sink) {
-      sink.tree(tree);
+      sink.tree(this);
     }
   }
 
   /** A key of a tree. */
-  record TreeEntry(Bytes tree, Bytes key, Bytes value) implements OfTree {
+  record TreeEntry(int database, Bytes tree, Bytes key, Bytes value) implements OfTree {
+
+    @Override
+    public long bytes() {
+      return (long) key.length() + value.length();
+    }
+
+    @Override
+    public OfDatabase in(int otherDatabase) {
+      return new TreeEntry(otherDatabase, tree, key, value);
+    }
+
+    public boolean isInTreeOf(TreeEntry other) {
+      return database == other.database && tree.equals(other.tree);
+    }
+
     @Override
     public String label() {
       return OfTree.super.label() + ", key " + PrintableBytes.escaped(key);
@@ -206,7 +259,19 @@ public sealed interface ImportItem {
   }
 
   /** A property of a tree's root, or of another of its nodes. */
-  record TreeProperty(Bytes tree, boolean ofRoot, Bytes name, Bytes value) implements OfTree {
+  record TreeProperty(int database, Bytes tree, boolean ofRoot, Bytes name, Bytes value)
+      implements OfTree {
+
+    @Override
+    public long bytes() {
+      return (long) name.length() + value.length();
+    }
+
+    @Override
+    public OfDatabase in(int otherDatabase) {
+      return new TreeProperty(otherDatabase, tree, ofRoot, name, value);
+    }
+
     public static boolean isRoot(NodeId node) {
       return node.equals(TreeCatalog.rootOf(node.tree()));
     }

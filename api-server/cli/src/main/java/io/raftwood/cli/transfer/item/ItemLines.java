@@ -10,6 +10,7 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.structure.DatabaseTreeItem;
 import io.raftwood.tree.structure.TreeItem;
 import java.util.List;
 import java.util.Optional;
@@ -55,13 +56,15 @@ public final class ItemLines {
   /** {@code kind} of a library of functions. */
   static final String LIBRARY = "library";
 
-  /** The member with the Redis database of a key or an element, unless that is 0. */
+  /** The member with the database of a line, unless that is 0. */
   public static final String DATABASE = "db";
 
   private final boolean structure;
 
   /** The name of the tree whose items are being exported. */
   private Bytes treeName = Bytes.EMPTY;
+
+  private int treeDatabase;
 
   /** With {@code structure}, tree nodes are exported too. */
   public ItemLines(boolean structure) {
@@ -134,8 +137,10 @@ public final class ItemLines {
   }
 
   /** The line of a tree item; empty if the item is not exported. */
-  public Optional<String> of(TreeItem item) {
+  public Optional<String> of(DatabaseTreeItem whole) {
+    TreeItem item = whole.item();
     if (item instanceof TreeItem.Tree tree) {
+      treeDatabase = whole.database();
       treeName = tree.id().name();
       return tree.whole() ? Optional.empty() : Optional.of(line(tree));
     }
@@ -188,6 +193,6 @@ public final class ItemLines {
   }
 
   private JsonWriter start(String kind) {
-    return new JsonWriter().put("kind", kind).put("tree", treeName);
+    return begin(kind, treeDatabase).put("tree", treeName);
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.source;
 
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.transfer.state.LeftOutKeys;
 import io.raftwood.kv.KvLimits;
 import java.util.List;
@@ -16,6 +17,13 @@ import java.util.stream.IntStream;
  */
 public record DatabaseChoice(int source, int target, boolean all) {
   static final DatabaseChoice ALL = new DatabaseChoice(0, 0, true);
+
+  /** Refuses {@code number}, the value of {@code option}, unless Raftwood has such a database. */
+  public static void require(String option, int number) {
+    if (number < 0 || number >= KvLimits.DATABASES) {
+      throw CommandFailedException.usage(option + " must be 0 to " + (KvLimits.DATABASES - 1));
+    }
+  }
 
   /** Whether the keys of the source's {@code database} are imported. */
   public boolean includes(int database) {

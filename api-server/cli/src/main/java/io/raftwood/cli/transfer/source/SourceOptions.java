@@ -72,14 +72,16 @@ public final class SourceOptions {
       names = "--to-database",
       paramLabel = "N",
       description =
-          "The database, 0 to 15, that gets the Redis keys (default: the one of the same number).")
+          "The database, 0 to 15, that gets the data"
+              + " (default: the one of the same number; from hustdb 0).")
   private Optional<Integer> toDatabase = Optional.empty();
 
   @Option(
       names = "--from-database",
       paramLabel = "N",
       description =
-          "The one database of a file to import (default: all; of an RDB file 0 with --to-database).")
+          "The one database of a file whose keys are imported"
+              + " (default: all; of an RDB file 0 with --to-database).")
   private Optional<Integer> fromDatabase = Optional.empty();
 
   public SourceOptions(Map<String, String> environment) {
@@ -121,18 +123,32 @@ public final class SourceOptions {
   }
 
   private void requireDatabasesFit(Optional<RedisAddress> redis, boolean file) {
-    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty() && !file) {
+    if (allDatabases && redis.isEmpty() && !file) {
       throw CommandFailedException.usage(
-          "--all-databases and --to-database are for an import from redis:// or a file");
+          "--all-databases is for an import from redis:// or a file");
     }
+
     if (allDatabases
         && (toDatabase.isPresent() || redis.map(RedisAddress::database).orElse(0) != 0)) {
       throw CommandFailedException.usage(
           "--all-databases keeps the numbers: give no --to-database, and no database in the address");
     }
-    if (toDatabase.filter(number -> number < 0 || number >= KvLimits.DATABASES).isPresent()) {
-      throw CommandFailedException.usage("--to-database must be 0 to " + (KvLimits.DATABASES - 1));
+    toDatabase.ifPresent(number -> DatabaseChoice.require("--to-database", number));
+  }
+
+  /** The database that gets the data of hustdb. */
+  public int databaseForHustdb() {
+    return toDatabase.orElse(0);
+  }
+
+  /** Where the database {@code source} of a backup or an export goes, which --database names. */
+  public DatabaseChoice wholeDatabase(int source) {
+    if (fromDatabase.isPresent() || allDatabases) {
+      throw CommandFailedException.usage(
+          "give only one of --database, --from-database and --all-databases");
     }
+    DatabaseChoice.require("--database", source);
+    return one(source);
   }
 
   public DatabaseChoice databases(RedisAddress redis) {
@@ -161,16 +177,18 @@ public final class SourceOptions {
   public Optional<DatabaseChoice> selectedDatabases() {
     if (fromDatabase.isEmpty() && toDatabase.isPresent()) {
       throw CommandFailedException.usage(
-          "with a backup or an export, --to-database needs --from-database");
+          "with a backup or an export, --to-database needs --from-database or --database");
     }
-    if (fromDatabase.orElse(0) >= KvLimits.DATABASES) {
-      throw CommandFailedException.usage(
-          "--from-database must be 0 to " + (KvLimits.DATABASES - 1));
-    }
+    DatabaseChoice.require("--from-database", fromDatabase.orElse(0));
+
     return fromDatabase
         .map(this::one)
         .or(() ->
             Optional.of(DatabaseChoice.ALL).filter(all -> allDatabases || pattern.isPresent()));
+  }
+
+  public boolean hasPattern() {
+    return pattern.isPresent();
   }
 
   public String pattern() {

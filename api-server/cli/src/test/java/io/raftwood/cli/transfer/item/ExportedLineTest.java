@@ -34,7 +34,10 @@ class ExportedLineTest {
   }
 
   @Test
-  void keysAndElementsKeepTheirDatabase() {
+  void keysElementsAndRecordsKeepTheirDatabase() {
+    Bytes inTable =
+        new RecordItem(RecordId.member(Bytes.utf8("t"), Bytes.utf8("m")), 1, 2, 0, Bytes.EMPTY)
+            .encode();
     Bytes key = new RecordItem(RecordId.key(Bytes.utf8("k")), 1, 2, 0, Bytes.utf8("v")).encode();
     Bytes member =
         new ElementItem(ObjectType.SET, Bytes.utf8("s"), 1, 2, 0, Bytes.utf8("m"), Bytes.EMPTY)
@@ -43,7 +46,7 @@ class ExportedLineTest {
         .isEqualTo(
             "{\"kind\":\"key\",\"db\":15,\"key\":\"k\",\"version\":1,\"revision\":2,\"value\":\"v\"}");
     for (int database : new int[] {0, 1, 15}) {
-      for (Bytes item : List.of(key, member)) {
+      for (Bytes item : List.of(key, member, inTable)) {
         String line = ItemLines.ofRecords(new DatabaseItem(database, item).encode());
         assertThat(ExportedLine.of(line).database()).isEqualTo(database);
       }
@@ -52,7 +55,8 @@ class ExportedLineTest {
         List.of(
             "'kind':'key','key':'k','value':'v','db':16",
             "'kind':'key','key':'k','value':'v','db':-1",
-            "'kind':'member','table':'t','member':'m','db':1")) {
+            "'kind':'member','table':'t','member':'m','db':16",
+            "'kind':'library','code':'c','db':1")) {
       assertThatThrownBy(() -> ExportedLine.read("{" + members.replace('\'', '"') + "}"))
           .isInstanceOf(MalformedJsonException.class)
           .hasMessageContaining("db");

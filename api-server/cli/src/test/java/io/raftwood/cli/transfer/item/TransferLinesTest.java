@@ -13,6 +13,7 @@ import io.raftwood.kv.redis.ScoreValue;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeId;
+import io.raftwood.tree.structure.DatabaseTreeItem;
 import io.raftwood.tree.structure.TreeCounters;
 import io.raftwood.tree.structure.TreeItem;
 import org.junit.jupiter.api.Test;
@@ -74,9 +75,12 @@ class TransferLinesTest {
   void structureIsSaidOnlyIfAskedFor() {
     NodeId root = new NodeId(1140, 1);
     TreeCounters counters = new TreeCounters(2, 0, 1, 1, 0);
-    TreeItem tree = new TreeItem.Tree(root, false, TreeId.of("t"), new Fanout(4, 8), 5, counters);
-    TreeItem leaf = new TreeItem.Leaf(root, Bytes.EMPTY, 1);
-    TreeItem entry = new TreeItem.Entry(1140, Bytes.utf8("k"), 6, Bytes.utf8("v"));
+    var tree =
+        new DatabaseTreeItem(
+            0, new TreeItem.Tree(root, false, TreeId.of("t"), new Fanout(4, 8), 5, counters));
+    var leaf = new DatabaseTreeItem(0, new TreeItem.Leaf(root, Bytes.EMPTY, 1));
+    var entry =
+        new DatabaseTreeItem(0, new TreeItem.Entry(1140, Bytes.utf8("k"), 6, Bytes.utf8("v")));
     ItemLines plain = new ItemLines(false);
     assertThat(plain.of(tree))
         .contains(
