@@ -173,6 +173,11 @@ class RollingUpgradeIT {
             .isIn(404, 503);
       }
     }
+    for (String members :
+        List.of("'kind':'tree','tree':'t'", "'kind':'member','table':'t','member':'m'")) {
+      String line = ("{'db':3," + members + "}").replace('\'', '"');
+      assertThat(new CommandsHere(cluster).run("import -", line).exitCode()).as(line).isOne();
+    }
   }
 
   private void takeSnapshot(ProcessCluster cluster, RunningClients running) throws Exception {
