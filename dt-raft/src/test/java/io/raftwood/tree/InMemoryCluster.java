@@ -43,6 +43,7 @@ import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
+import io.raftwood.tree.structure.TreeInventory;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -254,7 +255,7 @@ final class InMemoryCluster implements GroupClient, ReplicatedKvGroups.Client {
             new RedisMachine(),
             new FlushMachine(),
             new RestoreMachine(ARCHIVES),
-            new SweepMachine(List.of(RedisMachine.TRIM, TreeMachine.TRIM)));
+            new SweepMachine(List.of(RedisMachine.TRIM, TreeMachine.TRIM), new TreeInventory()));
     private final EntryApplier applier = new EntryApplier(machines);
 
     SlotRange slots() {

@@ -27,6 +27,8 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.kv.size.ClusterHoldings;
 import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.control.ControlLoops;
@@ -48,6 +50,7 @@ import io.raftwood.server.eviction.LimitRequests;
 import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.member.ReplicaAudits;
+import io.raftwood.server.route.DataGroupClient;
 import io.raftwood.server.samples.RecentMetrics;
 import io.raftwood.server.samples.TopExchange;
 import io.raftwood.server.time.NodeTime;
@@ -101,7 +104,9 @@ final class NodeAdmin implements ClusterAdmin {
     node.runtime.serve(PeerMessageKind.KEEPS_HISTORY, keepers);
     growth =
         new GrowthRequests(node.cluster, loops.surveyor(), node.membership.meta(), keepers::any);
-    limits = new LimitRequests(eviction, growth::census, router, node.longQueries);
+    var groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
+    var tables = new ClusterHoldings(groups, router, node.longQueries);
+    limits = new LimitRequests(eviction, growth::census, tables, router, node.longQueries);
     time =
         new NodeTime(
             node.runtime,

@@ -24,11 +24,11 @@ import io.raftwood.server.cache.CacheGroupClient;
 import io.raftwood.server.cache.CacheLag;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.eviction.LimitedClient;
 import io.raftwood.server.eviction.NodeEviction;
 import io.raftwood.server.export.ViewService;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.history.Replays;
-import io.raftwood.server.http.DatabaseStores;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
@@ -151,8 +151,9 @@ public final class ServerNode implements AutoCloseable {
     var groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
     RestoreGroupClient restored = new RestoreGroupClient(router, node.cluster);
     CacheGroupClient cached = new CacheGroupClient(router, node.cluster);
+    LimitedClient limited = new LimitedClient(eviction.gate(), router);
     return new Stores(
-        database -> DatabaseStores.of(database, router, groups, alarms.in(database)),
+        database -> limited.stores(database, groups, alarms.in(database)),
         new CacheService(
             new ReplicatedCacheStore(cached), new CacheLag(cached, node.cluster, node.board)),
         new Backups(
@@ -163,8 +164,8 @@ public final class ServerNode implements AutoCloseable {
                 new LibrarySpread(router, groups)),
             archives,
             new NodeBackupStatus(node, router)),
-        router::bundle,
-        router,
+        limited::bundle,
+        limited,
         feeds.records(),
         feeds.objects(),
         new ReplicatedRedisStore(router, groups, database -> false));

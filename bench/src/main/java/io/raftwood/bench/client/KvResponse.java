@@ -11,7 +11,7 @@ import java.util.Set;
  */
 public record KvResponse(Meaning meaning, Optional<HttpReply> reply, String detail) {
   private static final Set<String> CERTAINLY_NOT_PROPOSED =
-      Set.of("no-quorum", "overloaded", "disk-full");
+      Set.of("no-quorum", "overloaded", "disk-full", "database-full");
 
   /** What a response implies for the record. */
   public enum Meaning {

@@ -14,7 +14,7 @@ public final class SizeTable {
   /** The most heap that a table takes. */
   public static final long BYTES_MAX = FOLDERS_MAX * (Subject.NAME_BYTES_MAX + 200L);
 
-  private static final int SHOWN = 20;
+  static final int SHOWN = 20;
 
   private final Bytes prefix;
   private final Bytes separator;

@@ -15,8 +15,10 @@ import io.raftwood.server.response.DatabasesResponse;
 import io.raftwood.server.response.DatabasesResponse.Database;
 import io.raftwood.server.response.DatabasesResponse.Part;
 import java.io.PrintWriter;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Spec;
     name = "databases",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the Redis databases in use, with their keys, size, groups and limit.",
+      "Lists the databases in use, with their keys, size, groups, limit, tables and trees.",
       "A pinned database lies whole in one group, so its requests can use any keys together."
     },
     footerHeading = "%nExamples:%n",
@@ -76,7 +78,7 @@ final class DatabasesCommand implements Callable<Integer> {
     if (!unavailable.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE,
-          "the list lacks the keys of unavailable groups: " + String.join(", ", unavailable));
+          "the list lacks the data of unavailable groups: " + String.join(", ", unavailable));
     }
     return ExitCode.OK;
   }
@@ -237,7 +239,51 @@ final class DatabasesCommand implements Callable<Integer> {
           limit > 0 ? Units.roundBytes(limit) : "-",
           limit > 0 ? database.policy() : "-");
     }
-    return (table + (status.progress().changing() ? "a pin is being changed" : "")).strip();
+    return (table
+            + holdings(status.databases())
+            + (status.progress().changing() ? "a pin is being changed" : ""))
+        .strip();
+  }
+
+  /** A table of its own, since many clusters have neither tables nor trees. */
+  private static String holdings(List<Database> databases) {
+    TextTable table = new TextTable("DATABASE", "TYPE", "TREES", "RECORDS", "SIZE");
+    Set<String> notes = new LinkedHashSet<>();
+    for (Database database : databases) {
+      int number = database.database();
+      database
+          .tables()
+          .filter(tables -> tables.records() > 0)
+          .ifPresent(tables -> {
+            table.add(
+                number,
+                "tables",
+                "-",
+                tables.records(),
+                TopReport.size(tables.bytes(), tables.estimated()));
+            notes.addAll(notes(number, tables.estimated(), tables.incomplete()));
+          });
+      database
+          .trees()
+          .filter(trees -> trees.count() > 0)
+          .ifPresent(trees -> {
+            table.add(
+                number,
+                "trees",
+                trees.count(),
+                trees.entries(),
+                TopReport.size(trees.bytes(), trees.estimated()));
+            notes.addAll(notes(number, trees.estimated(), trees.incomplete()));
+          });
+    }
+    return notes.isEmpty() ? "" : "\n" + table + String.join("", notes);
+  }
+
+  private static List<String> notes(int database, boolean estimated, boolean incomplete) {
+    return List.of(
+        database == 0 ? "in database 0 only keys count towards the size and the limit\n" : "",
+        estimated ? TopReport.ESTIMATED + "\n" : "",
+        incomplete ? "database 0 may have more than these: 'admin top sizes' counts all\n" : "");
   }
 
   private static String pin(Database database) {

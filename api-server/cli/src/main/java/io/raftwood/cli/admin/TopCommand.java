@@ -68,12 +68,12 @@ final class TopCommand implements Callable<Integer> {
     time
   }
 
-  /** The keys that {@code sizes} scans. */
+  /** What {@code sizes} scans. */
   static final class Scope {
     @Option(names = "--db", paramLabel = "N", description = "Only this database (default: all).")
     private Optional<Integer> database = Optional.empty();
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only names that begin so.")
     private String prefix = "";
 
     @Option(
@@ -120,7 +120,7 @@ final class TopCommand implements Callable<Integer> {
       name = "sizes",
       mixinStandardHelpOptions = true,
       description = {
-        "Scans the keys, and shows the largest prefixes and keys.",
+        "Scans the data, and shows the largest prefixes, keys, tables and trees.",
         "The scan is throttled, and ends with this command."
       })
   int sizes(

@@ -15,8 +15,11 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
   static final Set<String> PASSING =
       Set.of("no-quorum", "overloaded", "not-ready", Attempts.UNKNOWN);
 
-  /** Nodes check this before the idempotency key, so it settles no earlier attempt. */
   private static final String DISK_FULL = "disk-full";
+  private static final String DATABASE_FULL = "database-full";
+
+  /** Nodes check these before the idempotency key, so they settle no earlier attempt. */
+  private static final Set<String> FULL = Set.of(DISK_FULL, DATABASE_FULL);
 
   /** It may strike after the commit, and a retry would only repeat it. */
   private static final String DEFECT = "internal-fault";
@@ -28,7 +31,7 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
 
   @Override
   public boolean isDefinite(ApiResponse reply, boolean mayBeDone) {
-    return !PASSING.contains(reason(reply)) && !(mayBeDone && reply.error().equals(DISK_FULL));
+    return !PASSING.contains(reason(reply)) && !(mayBeDone && FULL.contains(reply.error()));
   }
 
   @Override
@@ -37,9 +40,11 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
       throw UnavailableMessage.unknown(request, "\n  " + reply.endpoint() + ": " + DEFECT);
     }
     if (!reply.ok() && !reply.diverged()) {
-      throw reply.error().equals(DISK_FULL)
-          ? UnavailableMessage.diskFull(request, reply)
-          : AuthFailures.refusal(request, reply, named).orElse(refusals.of(request, reply));
+      throw switch (reply.error()) {
+        case DISK_FULL -> UnavailableMessage.diskFull(request, reply);
+        case DATABASE_FULL -> UnavailableMessage.databaseFull(request, reply);
+        default -> AuthFailures.refusal(request, reply, named).orElse(refusals.of(request, reply));
+      };
     }
   }
 

@@ -34,6 +34,16 @@ final class UnavailableMessage {
             + "' shows which disk is full");
   }
 
+  /** The write was rejected at the size limit of its database. */
+  static CommandFailedException databaseFull(ApiRequest request, ApiResponse reply) {
+    return CommandFailedException.advised(
+        ExitCode.UNAVAILABLE,
+        request.target().text() + ": the database is at its limit, nothing was changed",
+        "delete data or raise the limit, then retry; 'raftwood admin databases --endpoints "
+            + reply.endpoint()
+            + "' shows its size");
+  }
+
   /** The write may have been applied. */
   static CommandFailedException unknown(ApiRequest request, String reasons) {
     return CommandFailedException.advised(

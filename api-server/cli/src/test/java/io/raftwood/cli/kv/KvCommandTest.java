@@ -8,6 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.failure.DatabaseFullException;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -364,6 +365,14 @@ class KvCommandTest {
     assertThat(full.err())
         .contains("disks are full, nothing was changed")
         .contains("docs/operations/runbook.md, Disk full");
+  }
+
+  @Test
+  void atTheLimitOfTheDatabaseItEndsWith3AtOnceAndSaysWhatToDo() {
+    node.failWith(new DatabaseFullException(0));
+    CliRun full = kv("put k v --timeout 60");
+    assertThat(full.exitCode()).isEqualTo(3);
+    assertThat(full.err()).contains("at its limit, nothing was changed", "admin databases");
   }
 
   @Test

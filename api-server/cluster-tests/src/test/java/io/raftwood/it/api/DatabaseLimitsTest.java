@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.command.ExitCode;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Limits on three nodes with two data groups, as operators and Redis clients meet them. */
+/** Limits on three nodes with two data groups, as operators and clients meet them. */
 @Tag("cluster")
 @Tag("long")
 class DatabaseLimitsTest {
@@ -127,6 +128,58 @@ class DatabaseLimitsTest {
       assertThat(run("limit 3 none").out()).isEqualTo("database 3 has no limit\n");
       assertThat(client.ask("RPUSH", "queue", "j")).startsWith(":");
     }
+  }
+
+  @Test
+  void tablesAndTreesFillADatabaseWhoseHttpWritesAreThenRefused() throws IOException {
+    assertThat(error("put?key=k&val=v", "")).isEmpty();
+    assertThat(error("hset?tb=orders&key=f", VALUE.repeat(2))).isEmpty();
+    assertThat(error("dt/create", "tree_id=oak")).isEmpty();
+    assertThat(error("dt/insert", "tree_id=oak&key=e&value=" + VALUE)).isEmpty();
+    CommandsHere commands = new CommandsHere(cluster);
+    assertThat(bytes(7)).isEqualTo(2 + 2001 + 1004);
+    assertThat(commands.run("admin databases").ok())
+        .containsPattern("7 +tables +- +1 +2.0 KiB\n7 +trees +1 +1 +1004.0 B");
+    assertThat(commands.run("admin top sizes --db 7").ok())
+        .containsPattern("TABLE\n2.0 KiB .* 7 +orders\n")
+        .containsPattern("TREE\n1004.0 B .* 7 +oak\n")
+        .contains("keys: 1, tables: 1 (2.0 KiB), trees: 1 (1004.0 B), size: 2.9 KiB");
+
+    assertThat(run("limit 7 2KiB --policy allkeys-lru").err()).contains("never evicted");
+    assertThat(run("limit 7 2KiB --policy allkeys-lru --force").exitCode()).isZero();
+    Await.until(
+        "a refusal",
+        Cluster.READY_LIMIT,
+        () -> error("put?key=k&val=v", "").equals("database-full"));
+    String lines =
+        "{\"call\":\"put\",\"key\":\"k\",\"val\":\"w\"}\n" + "{\"call\":\"del\",\"key\":\"k\"}";
+    assertThat(
+            List.of(
+                error("sadd?tb=s", "m"),
+                error("dt/insert", "tree_id=oak&key=f&value=v"),
+                error("dt/load?tree_id=oak", "f\tv\n"),
+                error("txn", lines),
+                error("batch?atomic=true", lines)))
+        .containsOnly("database-full");
+    assertThat(ask("get?key=k", "").text()).isEqualTo("v");
+    assertThat(ask("batch", lines).text().lines())
+        .satisfiesExactly(
+            put -> assertThat(put).contains("database-full"),
+            del -> assertThat(del).contains("\"status\":200"));
+    assertThat(error("dt/drop", "tree_id=oak")).isEmpty();
+    Await.until("room", Cluster.READY_LIMIT, () -> error("put?key=k&val=v", "").isEmpty());
+  }
+
+  private static HttpReply ask(String call, String body) throws IOException {
+    List<HttpReply.Header> form =
+        List.of(new HttpReply.Header("Content-Type", "application/x-www-form-urlencoded"));
+    try (HustdbClient client = cluster.client(1, Cluster.READY_LIMIT)) {
+      return client.request("POST", "/db/7/" + call, form, body.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static String error(String call, String body) throws IOException {
+    return ask(call, body).header("Error").orElse("");
   }
 
   @Test

@@ -63,6 +63,7 @@ record HustdbResponse(int status, Map<String, String> headers, String body) {
     return error.equals("no-quorum")
         || error.equals("overloaded")
         || error.equals("disk-full")
+        || error.equals("database-full")
         || error.equals("outcome-unknown")
         || error.equals("not-ready")
         || headers.containsKey("stale");

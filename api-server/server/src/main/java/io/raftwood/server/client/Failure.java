@@ -1,6 +1,7 @@
 package io.raftwood.server.client;
 
 import io.raftwood.concurrent.Futures;
+import io.raftwood.raft.failure.DatabaseFullException;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.KeyReusedException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -51,6 +52,9 @@ public record Failure(Outcome outcome, String detail) {
     }
     if (failure instanceof DiskFullException) {
       return Outcome.DISK_FULL;
+    }
+    if (failure instanceof DatabaseFullException) {
+      return Outcome.DATABASE_FULL;
     }
     if (failure instanceof LevelTooLowException) {
       return Outcome.LEVEL_TOO_LOW;

@@ -157,6 +157,8 @@ public enum Outcome {
   OVERLOADED,
   /** The group's disks have no free space for more data: nothing was done. */
   DISK_FULL,
+  /** The database is at its size limit: nothing was done. */
+  DATABASE_FULL,
   /** The cluster's feature level is too low: nothing was done; the detail says what is missing. */
   LEVEL_TOO_LOW,
   /** The command may or may not take effect. */

@@ -9,6 +9,8 @@ import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.kv.machine.KeyLimitMachine;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.kv.size.ClusterHoldings;
+import io.raftwood.kv.size.SizeListing;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
@@ -20,6 +22,7 @@ import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.Units;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -28,6 +31,7 @@ import java.util.function.Supplier;
 public record LimitRequests(
     NodeEviction node,
     Supplier<CompletableFuture<Census>> census,
+    ClusterHoldings tables,
     RequestRouter router,
     Executor executor)
     implements LimitAdmin {
@@ -55,6 +59,17 @@ public record LimitRequests(
         .filter(bytes -> part.keys() >= REFINED_KEYS_MIN)
         .map(bytes -> new DatabaseUsage(part.database(), part.group(), part.keys(), bytes))
         .orElse(part);
+  }
+
+  @Override
+  public CompletableFuture<Optional<ClusterHoldings.Totals>> holdings() {
+    return tables.totals();
+  }
+
+  @Override
+  public CompletableFuture<Optional<SizeListing.Page>> sizes(
+      SizeListing listing, RequestOptions options) {
+    return tables.page(listing, options);
   }
 
   @Override
@@ -114,22 +129,38 @@ public record LimitRequests(
 
   /** A full cache is always slightly above its limit, which must not refuse a repeated request. */
   private CompletableFuture<Void> requireRoom(int database, DatabaseLimit limit) {
-    return census
-        .get()
-        .thenAcceptBoth(
-            all(),
-            (taken, limits) -> {
-              if (!limits.get(database).equals(limit)) {
-                requireRoom(refine(taken), database, limit);
-              }
-            });
+    return all()
+        .thenCompose(limits ->
+            limits.get(database).equals(limit)
+                ? CompletableFuture.completedFuture(null)
+                : census
+                    .get()
+                    .thenAcceptBoth(
+                        keptBytes(database),
+                        (taken, kept) -> requireRoom(refine(taken), kept, database, limit)));
   }
 
-  private static void requireRoom(Census census, int database, DatabaseLimit limit) {
+  private CompletableFuture<Long> keptBytes(int database) {
+    return database == 0
+        ? CompletableFuture.completedFuture(0L)
+        : holdings()
+            .thenApply(all ->
+                all.map(totals -> totals.databases().get(database))
+                    .map(held -> held.tables().bytes() + held.trees().bytes())
+                    .orElse(0L));
+  }
+
+  private static void requireRoom(Census census, long kept, int database, DatabaseLimit limit) {
     if (!census.unavailable().isEmpty()) {
       throw new PlanRefusedException(
           "the size of database %d is unknown, since %s is unavailable; --force sets the limit anyway"
               .formatted(database, census.unavailable().get(0)));
+    }
+    if (limit.evicts() && kept > limit.bytes()) {
+      throw new PlanRefusedException(
+          ("database %d has %s in tables and trees, which are never evicted, so writes would be"
+                  + " refused; --force sets the limit anyway")
+              .formatted(database, Units.roundBytes(kept)));
     }
     long size = census.of(database).stream().mapToLong(DatabaseUsage::bytes).sum();
     if (size > limit.bytes()) {

@@ -192,7 +192,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new SlowLogHandler(admin.controls(), shared.slow()).routes(),
         new TopHandler(
                 admin.top(),
-                new SizeScans(stores.redis(), stores.bundles(), shared.budget()),
+                new SizeScans(stores.redis(), stores.bundles(), admin.limits(), shared.budget()),
                 longReads)
             .routes(),
         new UserHandler(admin, passwords, access, shared.access().check().oldPasswords()).routes(),

@@ -31,6 +31,7 @@ import io.raftwood.slot.Crossings;
 import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreePurger;
+import io.raftwood.tree.structure.TreeInventory;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -111,7 +112,7 @@ public record GroupMachines(
         new SubscriptionMachine(),
         trees,
         new DatabaseMachine(trees),
-        new SweepMachine(TRIMS),
+        new SweepMachine(TRIMS, new TreeInventory()),
         new RestoreMachine(ARCHIVES));
   }
 

@@ -17,7 +17,16 @@ public record DatabasesResponse(
       boolean pinned,
       Optional<Integer> slot,
       Optional<String> group,
-      List<Part> groups) {}
+      List<Part> groups,
+      Optional<Tables> tables,
+      Optional<Trees> trees) {}
+
+  /** The hashes, sets and sorted sets of hustdb's API in a database. */
+  public record Tables(long records, long bytes, boolean estimated, boolean incomplete) {}
+
+  /** The trees of a database. */
+  public record Trees(
+      long count, long entries, long bytes, boolean estimated, boolean incomplete) {}
 
   /** What one group has of a database. */
   public record Part(String group, long keys, long bytes) {}

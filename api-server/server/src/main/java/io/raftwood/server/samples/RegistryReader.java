@@ -38,6 +38,7 @@ final class RegistryReader {
   /** Outcomes that count as failures of the cluster, not of the client. */
   private static final Set<String> FAILED =
       Set.of(
+          "database-full",
           "disk-full",
           "diverged-presence",
           "diverged-values",

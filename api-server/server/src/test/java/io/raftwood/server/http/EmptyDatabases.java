@@ -10,10 +10,14 @@ import io.raftwood.cluster.growth.Census;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.redis.DatabaseLimit;
+import io.raftwood.kv.size.ClusterHoldings;
+import io.raftwood.kv.size.SizeListing;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -29,6 +33,17 @@ record EmptyDatabases(ClusterAdmin admin) implements GrowthAdmin, LimitAdmin {
   @Override
   public Census refine(Census census) {
     return census;
+  }
+
+  @Override
+  public CompletableFuture<Optional<ClusterHoldings.Totals>> holdings() {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  @Override
+  public CompletableFuture<Optional<SizeListing.Page>> sizes(
+      SizeListing listing, RequestOptions options) {
+    return CompletableFuture.completedFuture(Optional.empty());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.failure.DatabaseFullException;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
@@ -91,6 +92,7 @@ class FailureOutcomesTest {
     failures.put(new GroupUnavailableException("no leader"), "no-quorum");
     failures.put(new OverloadedException("queue"), "overloaded");
     failures.put(new DiskFullException("data-0"), "disk-full");
+    failures.put(new DatabaseFullException(3), "database-full");
     failures.put(new OutcomeUnknownException("timeout"), "outcome-unknown");
     failures.put(new CompletionException(new OverloadedException("queue")), "overloaded");
     return failures;

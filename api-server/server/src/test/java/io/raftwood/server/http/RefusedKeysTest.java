@@ -59,7 +59,7 @@ class RefusedKeysTest {
   void aKeyAboveTheLimitOfItsDatabaseIsRefused() throws IOException {
     replica.raise(FeatureLevel.NEWEST);
     replica.limit(10);
-    String error = "too-long:value exceeds the limit of database 0";
+    String error = "too-long:value exceeds the limit of the database";
     try (TestServer server = new TestServer(TestServer.settings(), replica::in)) {
       assertThat(server.ask("GET", "/put?key=k&val=123456789").status()).isEqualTo(200);
       assertRefused(server.ask("GET", "/put?key=k&val=1234567890"), error);

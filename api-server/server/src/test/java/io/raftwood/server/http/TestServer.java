@@ -50,7 +50,7 @@ public final class TestServer implements AutoCloseable {
   final RecordedDivergences divergences = new RecordedDivergences();
   final FakeBackups backups = new FakeBackups();
   final FakeBundle bundle = new FakeBundle();
-  final PrometheusRegistry registry = new PrometheusRegistry();
+  public final PrometheusRegistry registry = new PrometheusRegistry();
   final HttpEndpoint endpoint;
   private final int port;
   private final Optional<SocketFactory> encrypted;

@@ -3,6 +3,7 @@ package io.raftwood.server.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.core.metrics.Gauge;
 import io.raftwood.bench.client.RespClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Event;
@@ -295,6 +296,16 @@ class DatabaseIsolationTest {
       assertThat(ask("POST", "/admin/sizes?job=1&db=1", "").status()).isEqualTo(403);
     }
     assertThat(ask("GET", "/metrics", "").text()).doesNotContain(SECRET);
+  }
+
+  @Test
+  void aConfinedUserGetsNoMetricsOfTablesAndTrees() throws IOException {
+    Gauge.builder().name("raftwood_database_trees").register(server.http.registry).set(1);
+    assertThat(ask("GET", "/metrics", "").text())
+        .contains("raftwood_http_")
+        .doesNotContain("raftwood_database_trees");
+    server.http.confine("shop", DatabaseSet.ALL);
+    assertThat(ask("GET", "/metrics", "").text()).contains("raftwood_database_trees");
   }
 
   @Test

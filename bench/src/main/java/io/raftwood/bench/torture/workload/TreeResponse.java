@@ -25,7 +25,8 @@ record TreeResponse(KvResponse.Meaning meaning, JSONObject envelope, String deta
       JSONObject envelope = JSON.parseObject(response.value());
       int code = envelope.getIntValue("code");
       String token = response.reply().flatMap(reply -> reply.header("Error")).orElse("");
-      boolean nothingDone = Set.of("overloaded", "no-quorum", "disk-full").contains(token);
+      boolean nothingDone =
+          Set.of("overloaded", "no-quorum", "disk-full", "database-full").contains(token);
       KvResponse.Meaning meaning =
           switch (code) {
             case 0 -> KvResponse.Meaning.OK;

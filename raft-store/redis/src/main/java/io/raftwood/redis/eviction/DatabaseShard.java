@@ -35,7 +35,11 @@ final class DatabaseShard {
   private UsageReport.Age age = UsageReport.Age.UNKNOWN;
   private boolean idle;
   private boolean mayEvict;
+
+  /** Of the keys alone. */
   private long bytes;
+
+  private long keptBytes;
   private long leavingBytes;
   private List<Weighed> leavingObjects = List.of();
 
@@ -67,6 +71,7 @@ final class DatabaseShard {
       meter.advance(rows, id.ownership().in(id.database()), Position.read(group).revision());
     }
     bytes = meter.bytes(rows);
+    keptBytes = Databases.keptBytes(id.database(), group);
     // Until it is raised, a group refuses measurements, and the meter needs its samples.
     if (steps && LevelRow.read(group) >= FeatureLevel.OLDEST_SERVED) {
       logMeasurements(replica, walk.step(rows, id.ownership().in(id.database())));
@@ -96,10 +101,11 @@ final class DatabaseShard {
         id.group(),
         id.ownership().epoch(),
         id.database(),
-        Math.max(0, bytes - leavingBytes),
+        Math.max(0, bytes - leavingBytes) + keptBytes,
         mayEvict,
         bytes == 0 || pool.isExhausted(),
-        age);
+        age,
+        keptBytes);
   }
 
   /**
@@ -114,11 +120,11 @@ final class DatabaseShard {
 
     UsageBoard.Rivals rivals =
         share.isOverdue(total, uses.clock().now())
-            ? UsageBoard.Rivals.NONE
+            ? board.noRivals(id.database())
             : board.rivals(id.database(), id.group(), age);
     long wanted = idle ? share.next(bytes, Databases.size(0, rows), total, rivals) : 0;
     VictimPool.Batch batch = pool.choose(rows, uses, wanted, rivals.leastMillis(), heapBytes);
-    if (idle && total > Math.max(bytes, id.limit().bytes())) {
+    if (idle && total > Math.max(bytes + keptBytes, id.limit().bytes())) {
       // The other groups go by the age of the next victims.
       pool.refill(
           rows,

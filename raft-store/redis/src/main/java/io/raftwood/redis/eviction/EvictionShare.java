@@ -45,7 +45,7 @@ final class EvictionShare {
     return overdue;
   }
 
-  /** The bytes to evict in this round, of a group's {@code own} among the {@code total}. */
+  /** The bytes to evict in this round, of its {@code own} keys' among the {@code total}. */
   long next(long own, long keys, long total, UsageBoard.Rivals rivals) {
     long excess = total - limit.bytes();
     if (excess <= 0 || keys == 0) {

@@ -186,7 +186,7 @@ public final class Evictor {
   }
 
   private void evict(DatabaseShard.Id id, EvictionHost.Replica replica) {
-    if (!id.limit().evicts() || reads.isEmpty()) {
+    if (!board.canShrinkTo(id.database(), id.limit()) || reads.isEmpty()) {
       return;
     }
     if (board.mayEvict(id.database())) {

@@ -4,6 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.DatabaseFullException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Footprint;
 import io.raftwood.redis.GenericCommand;
@@ -27,9 +29,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The limits as a node's Redis requests meet them. It says which writes must wait or be refused,
- * and collects the keys that are read. Thread-safe; without a limit a request costs a volatile
- * read.
+ * The limits as a node's requests meet them. It says which writes must wait or be refused, and
+ * collects the keys that are read. Thread-safe; without a limit a request costs a volatile read.
  */
 public final class LimitGate {
   /** How long a full database lets writes wait, before it refuses them until there is room. */
@@ -108,6 +109,32 @@ public final class LimitGate {
         : Optional.ofNullable(full.get(target));
   }
 
+  /** Whether any database takes no more data. */
+  public boolean hasFull() {
+    return !full.isEmpty();
+  }
+
+  public boolean isFull(int database) {
+    return full.containsKey(database);
+  }
+
+  /**
+   * Completes when a write may add data to {@code database}: at once, or on the options' executor.
+   * Fails with {@link DatabaseFullException}, which it counts, if the write should wait no longer.
+   */
+  public CompletableFuture<Void> admit(int database, RequestOptions options) {
+    Full found = full.get(database);
+    if (found == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Optional<CompletableFuture<Void>> waited = waitFor(found, options.deadline());
+    if (waited.isPresent()) {
+      return waited.get().thenComposeAsync(_ -> admit(database, options), options.executor());
+    }
+    refused.incrementAndGet(database);
+    return CompletableFuture.failedFuture(new DatabaseFullException(database));
+  }
+
   /** Since when {@code database} has been full without a break; 0 if it has room. */
   public long fullSinceNanos(int database) {
     Full found = full.get(database);
@@ -174,7 +201,7 @@ public final class LimitGate {
         Full found =
             same ? before.remove(database) : new Full(database, nanos, new CompletableFuture<>());
         now.put(database, found);
-        if (nanos - found.sinceNanos() >= patience(limit, board.isExhausted(database)).toNanos()) {
+        if (nanos - found.sinceNanos() >= patience(database, limit, board).toNanos()) {
           found.waited().complete(null);
         }
       }
@@ -188,10 +215,10 @@ public final class LimitGate {
     before.values().forEach(ended -> ended.waited().complete(null));
   }
 
-  private static Duration patience(DatabaseLimit limit, boolean exhausted) {
-    if (!limit.evicts()) {
+  private static Duration patience(int database, DatabaseLimit limit, UsageBoard board) {
+    if (!board.canShrinkTo(database, limit)) {
       return Duration.ZERO;
     }
-    return exhausted ? PATIENCE_IF_EXHAUSTED : PATIENCE;
+    return board.isExhausted(database) ? PATIENCE_IF_EXHAUSTED : PATIENCE;
   }
 }

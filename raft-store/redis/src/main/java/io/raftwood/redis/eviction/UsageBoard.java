@@ -32,11 +32,15 @@ public final class UsageBoard {
    * The other groups of a database, as one that is about to evict sees them.
    *
    * @param leastMillis it evicts no younger keys, since they have older ones
-   * @param sparedBytes of those that evict nothing now, since their keys are younger or must stay
+   * @param sparedBytes of all tables and trees, and of the keys of those that evict nothing now,
+   *     since these are younger or must stay
    * @param undecided whether one has not said yet how old its keys are
    */
-  record Rivals(long leastMillis, long sparedBytes, boolean undecided) {
-    static final Rivals NONE = new Rivals(0, 0, false);
+  record Rivals(long leastMillis, long sparedBytes, boolean undecided) {}
+
+  /** For a group that ignores the ages of the others. */
+  Rivals noRivals(int database) {
+    return new Rivals(0, keptBytes(database), false);
   }
 
   Rivals rivals(int database, String group, UsageReport.Age own) {
@@ -54,10 +58,11 @@ public final class UsageBoard {
     long least = (long) (LIKE_AGE * Math.max(oldest, own.millis()));
     return new Rivals(
         (long) (LIKE_AGE * oldest),
-        others.stream()
-            .filter(part -> part.exhausted() || part.age().isBelow(least))
-            .mapToLong(UsageReport.Part::bytes)
-            .sum(),
+        keptBytes(database)
+            + others.stream()
+                .filter(part -> part.exhausted() || part.age().isBelow(least))
+                .mapToLong(part -> part.bytes() - part.keptBytes())
+                .sum(),
         others.stream()
             .anyMatch(part -> !part.exhausted() && part.age().equals(UsageReport.Age.UNKNOWN)));
   }
@@ -90,6 +95,20 @@ public final class UsageBoard {
 
   long bytes(int database) {
     return databases.get(database).values().stream().mapToLong(heard -> heard.part().bytes()).sum();
+  }
+
+  private long keptBytes(int database) {
+    return databases.get(database).values().stream()
+        .mapToLong(heard -> heard.part().keptBytes())
+        .sum();
+  }
+
+  /**
+   * Whether evicting keys can bring {@code database} down to {@code limit}. If its tables and trees
+   * alone exceed that, it would lose all keys for nothing.
+   */
+  boolean canShrinkTo(int database, DatabaseLimit limit) {
+    return limit.evicts() && keptBytes(database) <= limit.bytes();
   }
 
   /** Whether no key of {@code database} can go. */

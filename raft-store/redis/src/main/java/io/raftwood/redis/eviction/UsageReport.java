@@ -17,13 +17,16 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
 
   private static final int WITH_AGES = 2;
 
+  /** Sent only with such bytes, which exist from level 10. */
+  private static final int WITH_KEPT_BYTES = 3;
+
   private static final Layout<Age> AGE = f -> new Age(f.counter(Age::millis), f.flag(Age::orMore));
 
   private static final Layout<Long> READ = f -> f.u64(read -> read);
 
   public static final Layout<UsageReport> LAYOUT =
       f -> {
-        int format = f.count(report -> WITH_AGES, PLAIN, WITH_AGES);
+        int format = f.count(UsageReport::format, PLAIN, WITH_KEPT_BYTES);
         return new UsageReport(
             f.list(UsageReport::parts, part(format)),
             f.counter(UsageReport::evicted),
@@ -39,7 +42,12 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
             f.counter(Part::bytes),
             f.flag(Part::mayEvict),
             f.flag(Part::exhausted),
-            format == WITH_AGES ? f.field(Part::age, AGE) : Age.UNKNOWN);
+            format >= WITH_AGES ? f.field(Part::age, AGE) : Age.UNKNOWN,
+            format >= WITH_KEPT_BYTES ? f.counter(Part::keptBytes) : 0);
+  }
+
+  private int format() {
+    return parts.stream().anyMatch(part -> part.keptBytes() > 0) ? WITH_KEPT_BYTES : WITH_AGES;
   }
 
   /**
@@ -62,6 +70,7 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
    * @param mayEvict false for a database 0 that may not be flushed
    * @param exhausted whether it has no key that the policy lets go
    * @param age of its next victims
+   * @param keptBytes the part of {@code bytes} that tables and trees have
    */
   public record Part(
       String group,
@@ -70,7 +79,8 @@ public record UsageReport(List<Part> parts, long evicted, List<Long> reads) {
       long bytes,
       boolean mayEvict,
       boolean exhausted,
-      Age age) {}
+      Age age,
+      long keptBytes) {}
 
   boolean isEmpty() {
     return parts.isEmpty() && evicted == 0 && reads.isEmpty();

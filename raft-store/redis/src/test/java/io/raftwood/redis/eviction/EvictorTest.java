@@ -10,15 +10,22 @@ import io.raftwood.change.Event;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.cluster.machine.LimitMachine;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.DatabaseGroupClient;
 import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.kv.machine.DatabaseSize;
 import io.raftwood.kv.machine.Eviction;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.row.Catalogue;
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.eviction.UsageReport.Age;
+import io.raftwood.slot.Ownership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which keys go at a limit, which stay, and which writes are refused. */
@@ -334,12 +342,60 @@ class EvictorTest {
         .isEqualTo("01030502");
     UsageReport report =
         new UsageReport(
-            List.of(new UsageReport.Part("g", 2, 3, 4, true, false, Age.UNKNOWN)), 5, List.of(6L));
+            List.of(new UsageReport.Part("g", 2, 3, 4, true, false, Age.UNKNOWN, 0)),
+            5,
+            List.of(6L));
     assertThat(UsageReport.LAYOUT.decode(Bytes.fromHex("01010167020304010005010000000000000006")))
         .isEqualTo(report);
-    UsageReport.Part aged = new UsageReport.Part("g", 2, 3, 4, true, false, new Age(7, false));
+    UsageReport.Part aged = new UsageReport.Part("g", 2, 3, 4, true, false, new Age(7, false), 0);
     assertThat(UsageReport.LAYOUT.encode(new UsageReport(List.of(aged), 0, List.of())).toHex())
         .isEqualTo("02010167020304010007000000");
+  }
+
+  @Test
+  void keysMakeRoomForTablesUntilTheseAloneExceedTheLimit() {
+    node.repeat(1, 100, "set k# " + VALUE);
+    addFields(0, 30);
+    node.limit(1, 5000, ALLKEYS_LRU);
+    node.rounds(3);
+    assertThat(node.keys(1)).isEqualTo(20);
+    assertThat(node.gate.isFull(1)).isFalse();
+
+    addFields(30, 60);
+    node.rounds(30);
+    assertThat(node.keys(1)).isEqualTo(20);
+    assertThat(node.evictor.board().bytes(1, "data-0")).contains(8000L);
+    assertThat(node.gate.admit(1, TestOptions.INLINE.until(Deadline.after(Duration.ofDays(1)))))
+        .isCompletedExceptionally();
+    assertThat(node.sent.getLast())
+        .matches(sent -> UsageReport.LAYOUT.decode(UsageReport.LAYOUT.encode(sent)).equals(sent));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 20", "5001, 100"})
+  void theTablesOfOtherGroupsCountAlike(long kept, long keysLeft) {
+    node.repeat(1, 100, "set k# " + VALUE);
+    node.limit(1, 5000, ALLKEYS_LRU);
+    hear(new UsageReport.Part("data-1", 1, 1, kept, true, true, Age.UNKNOWN, kept));
+    node.rounds(5);
+    assertThat(node.keys(1)).isEqualTo(keysLeft);
+  }
+
+  @Test
+  void aDatabaseOfTablesAloneHasASizeUnlessItIsTheFirst() {
+    addFields(0, 3);
+    put(RecordId.field(Bytes.utf8("t"), Bytes.utf8("f")));
+    assertThat(DatabaseSize.of(node.redis.tablet(), Ownership.INITIAL))
+        .containsExactly(new DatabaseSize(1, 0, 300));
+  }
+
+  /** Fields of 100 bytes in database 1. */
+  private void addFields(int from, int to) {
+    KvStore records = new ReplicatedKvStore(DatabaseGroupClient.of(1, node.redis));
+    for (int i = from; i < to; i++) {
+      RecordId id = RecordId.field(Bytes.utf8("t"), Bytes.utf8("f" + (10_000 + i)));
+      records.execute(new KvCommand.Put(id, Bytes.utf8(VALUE), 0, 0), TestOptions.INLINE).join();
+    }
   }
 
   private void chooseAll(int database) {
@@ -352,11 +408,11 @@ class EvictorTest {
   private static UsageReport.Part part(
       int epoch, int database, long bytes, boolean mayEvict, boolean exhausted) {
     return new UsageReport.Part(
-        "data-1", epoch, database, bytes, mayEvict, exhausted, new Age(1, true));
+        "data-1", epoch, database, bytes, mayEvict, exhausted, new Age(1, true), 0);
   }
 
   private void hear(long bytes, Age age) {
-    hear(new UsageReport.Part("data-1", 1, 1, bytes, true, false, age));
+    hear(new UsageReport.Part("data-1", 1, 1, bytes, true, false, age, 0));
   }
 
   private void hear(UsageReport.Part part) {

@@ -6,8 +6,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.machine.DatabaseMachine;
 import io.raftwood.kv.machine.EvictionMachine;
 import io.raftwood.kv.machine.KeyLimitMachine;
+import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.MeasurementMachine;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.redis.EvictionPolicy;
@@ -58,7 +60,11 @@ final class LimitedNode implements EvictionHost {
   LimitedNode(int level) {
     redis =
         new InMemoryRedis(
-            level, new EvictionMachine(), new MeasurementMachine(), new KeyLimitMachine());
+            level,
+            new EvictionMachine(),
+            new MeasurementMachine(),
+            new KeyLimitMachine(),
+            new DatabaseMachine(new KvMachine()));
     store =
         new ReplicatedRedisStore(
             redis, redis, StorePolicy.flushing(any -> true), () -> false, gate);

@@ -15,10 +15,11 @@ import java.util.List;
  * What one group has of a database.
  *
  * @param keys strings and objects, expired ones until they are purged
- * @param bytes of names and values. A sample gives those of objects that are not measured
+ * @param bytes of names and values, with the {@link Databases#keptBytes}. A sample gives those of
+ *     objects that are not measured
  */
 public record DatabaseSize(int database, long keys, long bytes) {
-  /** Asks a group for the sizes of the databases of which it has keys. */
+  /** Asks a group for the sizes of the databases that it has data of. */
   public static final Query QUERY = new Query(Family.SWEEP.id(), Bytes.of(2));
 
   private static final Layout<DatabaseSize> ONE =
@@ -40,11 +41,12 @@ public record DatabaseSize(int database, long keys, long bytes) {
   /** Further steps search for the large objects that the count of elements points to. */
   private static final int STEPS_MAX = 10;
 
-  /** The databases of which {@code group} has keys. */
+  /** The databases of which {@code group} has keys, or tables or trees that count. */
   public static List<DatabaseSize> of(StorageView group, Ownership ownership) {
     List<Integer> used =
         Databases.used(group).stream()
-            .filter(database -> Databases.size(database, group) > 0)
+            .filter(database ->
+                Databases.size(database, group) > 0 || Databases.keptBytes(database, group) > 0)
             .toList();
     List<DatabaseSize> sizes = new ArrayList<>();
     for (int database : used) {
@@ -55,8 +57,8 @@ public record DatabaseSize(int database, long keys, long bytes) {
       do {
         work += survey.advance(rows, ownership.in(database), step);
       } while (work < STEPS_MAX * step && !survey.isComplete() && !survey.isRepresentative(rows));
-      sizes.add(
-          new DatabaseSize(database, Databases.size(database, group), survey.bytes(rows, true)));
+      long bytes = survey.bytes(rows, true) + Databases.keptBytes(database, group);
+      sizes.add(new DatabaseSize(database, Databases.size(database, group), bytes));
     }
     return sizes;
   }

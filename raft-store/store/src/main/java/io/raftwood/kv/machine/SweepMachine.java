@@ -8,6 +8,11 @@ import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.RecordMove;
 import io.raftwood.kv.row.SweepRow;
 import io.raftwood.kv.row.SweepRow.Phase;
+import io.raftwood.kv.size.Holdings;
+import io.raftwood.kv.size.Inventory;
+import io.raftwood.kv.size.SizeListing;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
@@ -27,7 +32,8 @@ import java.util.stream.Stream;
 /**
  * The state machine for the part of a split that grows with the group's size, a page of rows for
  * each command: before the split it counts both halves, and after it deletes the foreign one. Its
- * queries are {@link RuleCheck} and {@link DatabaseSize#QUERY}. Stateless.
+ * queries are {@link RuleCheck}, {@link DatabaseSize#QUERY}, {@link Holdings#QUERY} and {@link
+ * SizeListing}. Stateless.
  */
 public final class SweepMachine implements Machine {
 
@@ -36,9 +42,16 @@ public final class SweepMachine implements Machine {
       Layout.inFormat(1, f -> f.count(rows -> rows, 1, ROWS_MAX));
 
   private final List<RowSweep> trims;
+  private final Inventory trees;
+
+  /** For a group without trees. */
+  public SweepMachine(List<RowSweep> otherTrims) {
+    this(otherTrims, (_, _, _, _, _) -> true);
+  }
 
   /** Trims records and objects, and the rows of other families by {@code otherTrims}. */
-  public SweepMachine(List<RowSweep> otherTrims) {
+  public SweepMachine(List<RowSweep> otherTrims, Inventory trees) {
+    this.trees = trees;
     trims =
         Stream.concat(RecordSweeps.TRIM.stream(), otherTrims.stream())
             .sorted(Comparator.comparing(sweep -> sweep.rows().from()))
@@ -118,10 +131,24 @@ public final class SweepMachine implements Machine {
   }
 
   @Override
+  public int queryLevel(Bytes query) {
+    return query.equals(Holdings.QUERY.payload()) || SizeListing.isOne(query)
+        ? Feature.HTTP_DATABASES.level()
+        : FeatureLevel.FIRST;
+  }
+
+  @Override
   public Bytes query(QueryContext context, Bytes query) {
     try (StorageSnapshot moment = context.view().moment()) {
       if (query.equals(DatabaseSize.QUERY.payload())) {
         return DatabaseSize.RESULT.encode(DatabaseSize.of(moment, context.ownership()));
+      }
+      if (query.equals(Holdings.QUERY.payload())) {
+        return Holdings.RESULT.encode(Holdings.of(moment, context.ownership(), trees));
+      }
+      if (SizeListing.isOne(query)) {
+        return SizeListing.Page.LAYOUT.encode(
+            SizeListing.LAYOUT.decode(query).run(moment, context.ownership(), trees));
       }
       return RuleCheck.Page.LAYOUT.encode(
           RuleCheck.LAYOUT.decode(query).run(moment, context.ownership().rule()));

@@ -106,10 +106,13 @@ public final class Catalogue {
 
   /** All tables behind {@code after} in byte order of their names. */
   public static KeyRange tablesBehind(Bytes after) {
-    KeyRange all = KeyRange.prefix(Bytes.of(Keyspace.CATALOGUE.tag(), TABLE));
     // The next key after a name is the name and NUL, which is in no name.
-    Bytes from = after.isEmpty() ? all.from() : tableKey(after.concat(Bytes.of(0)));
-    return new KeyRange(from, all.to());
+    return tablesFrom(after.isEmpty() ? after : after.concat(Bytes.of(0)));
+  }
+
+  /** The same from {@code first} on. */
+  public static KeyRange tablesFrom(Bytes first) {
+    return new KeyRange(tableKey(first), tableKey(Bytes.EMPTY).behindPrefix());
   }
 
   public static TableStats readTable(Bytes key, Bytes row) {

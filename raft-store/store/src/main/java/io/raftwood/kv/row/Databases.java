@@ -76,4 +76,13 @@ public final class Databases {
     StorageView rows = in(database, group);
     return Catalogue.totals(rows).keys().count() + Catalogue.objects(rows).count();
   }
+
+  /**
+   * The bytes of the tables and trees of {@code database} that count towards its size, and that no
+   * eviction frees. In database 0 only keys count.
+   */
+  public static long keptBytes(int database, StorageView group) {
+    StorageView rows = in(database, group);
+    return database == 0 ? 0 : Catalogue.tableRecords(rows).size() + Catalogue.trees(rows).bytes();
+  }
 }

@@ -7,6 +7,7 @@ package io.raftwood.raft.failure;
 public abstract sealed class ReplicationException extends RuntimeException
     permits NotLeaderException,
         OverloadedException,
+        DatabaseFullException,
         DiskFullException,
         GroupUnavailableException,
         KeyReusedException,

@@ -8,6 +8,8 @@ import io.raftwood.cluster.growth.DatabaseUsage;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.redis.DatabaseLimit;
 import io.raftwood.kv.redis.EvictionPolicy;
+import io.raftwood.kv.size.ClusterHoldings;
+import io.raftwood.kv.size.Holdings;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code admin/databases}: lists, limits, pins and unpins Redis databases. Runs on I/O threads. */
 public record DatabasesHandler(ClusterAdmin admin) {
@@ -123,14 +126,16 @@ public record DatabasesHandler(ClusterAdmin admin) {
   }
 
   private CompletableFuture<Reply> status() {
+    CompletableFuture<Census> census = admin.growth().census().thenApply(admin.limits()::refine);
+    CompletableFuture<List<DatabaseLimit>> limits = admin.limits().all();
     return admin
-        .growth()
-        .census()
-        .thenApply(admin.limits()::refine)
-        .thenCombine(admin.limits().all(), DatabasesHandler::json);
+        .limits()
+        .holdings()
+        .thenCompose(held -> census.thenCombine(limits, (taken, all) -> json(taken, all, held)));
   }
 
-  private static Reply json(Census census, List<DatabaseLimit> limits) {
+  private static Reply json(
+      Census census, List<DatabaseLimit> limits, Optional<ClusterHoldings.Totals> held) {
     return AdminHandler.json(
         new DatabasesResponse(
             IntStream.range(0, KvLimits.DATABASES)
@@ -139,13 +144,23 @@ public record DatabasesHandler(ClusterAdmin admin) {
                         || limits.get(database).isSet()
                         || !census.of(database).isEmpty()
                         || census.homeOf(database).isPresent())
-                .mapToObj(database -> listed(census, database, limits.get(database)))
+                .mapToObj(database ->
+                    listed(
+                        census,
+                        database,
+                        limits.get(database),
+                        held.map(all -> all.databases().get(database))))
                 .toList(),
-            census.unavailable(),
+            Stream.concat(
+                    census.unavailable().stream(),
+                    held.stream().flatMap(all -> all.unavailable().stream()))
+                .distinct()
+                .toList(),
             HashTagsHandler.progress(census.map().sharding().ruleChange(), true)));
   }
 
-  private static Database listed(Census census, int database, DatabaseLimit limit) {
+  private static Database listed(
+      Census census, int database, DatabaseLimit limit, Optional<Holdings> held) {
     List<DatabaseUsage> parts = census.of(database);
     OptionalInt pin = census.map().sharding().rule().pinOf(database);
     return new Database(
@@ -157,6 +172,14 @@ public record DatabasesHandler(ClusterAdmin admin) {
         pin.isPresent(),
         pin.stream().boxed().findAny(),
         census.homeOf(database).map(group -> group.name()),
-        parts.stream().map(part -> new Part(part.group(), part.keys(), part.bytes())).toList());
+        parts.stream().map(part -> new Part(part.group(), part.keys(), part.bytes())).toList(),
+        held.map(Holdings::tables)
+            .map(sum ->
+                new DatabasesResponse.Tables(
+                    sum.items(), sum.bytes(), sum.estimated(), sum.incomplete())),
+        held.map(Holdings::trees)
+            .map(sum ->
+                new DatabasesResponse.Trees(
+                    sum.count(), sum.items(), sum.bytes(), sum.estimated(), sum.incomplete())));
   }
 }

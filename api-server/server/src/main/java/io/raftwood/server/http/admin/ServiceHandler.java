@@ -21,9 +21,15 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** {@code livez readyz metrics}: probes and metrics. Runs on I/O threads. */
 public final class ServiceHandler {
+  /** These metrics describe each database's data, so a confined user does not get them. */
+  private static final Predicate<String> OF_TABLES_AND_TREES =
+      Pattern.compile("raftwood_database_(table|tree).*").asMatchPredicate();
+
   private final ClusterAdmin admin;
   private final PrometheusRegistry registry;
   private final BooleanSupplier draining;
@@ -45,7 +51,7 @@ public final class ServiceHandler {
                 call -> call.respond(text(Outcome.OK, "ok\n")))
             .with(Access.FREE),
         Route.only("GET", "readyz", OutcomeGroup.SERVICE, this::readiness).with(Access.FREE),
-        Route.only("GET", "metrics", OutcomeGroup.SERVICE, call -> call.respond(metrics()))
+        Route.only("GET", "metrics", OutcomeGroup.SERVICE, call -> call.respond(metrics(call)))
             .with(Access.USER));
   }
 
@@ -104,10 +110,16 @@ public final class ServiceHandler {
     return "[!]" + alarm.name() + " " + alarm.detail() + "\n";
   }
 
-  private Reply metrics() {
+  private Reply metrics(ApiExchange call) {
+    boolean confined =
+        call.user()
+            .flatMap(name -> admin.users().find(name))
+            .filter(user -> !user.databases().isAll())
+            .isPresent();
     ByteArrayOutputStream out = new ByteArrayOutputStream(16_384);
     try {
-      writer.write(out, registry.scrape());
+      writer.write(
+          out, confined ? registry.scrape(OF_TABLES_AND_TREES.negate()) : registry.scrape());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

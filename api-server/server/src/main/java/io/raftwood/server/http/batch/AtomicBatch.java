@@ -26,6 +26,7 @@ final class AtomicBatch {
           Outcome.NO_QUORUM,
           Outcome.OVERLOADED,
           Outcome.DISK_FULL,
+          Outcome.DATABASE_FULL,
           Outcome.LEVEL_TOO_LOW,
           Outcome.OUTCOME_UNKNOWN);
 

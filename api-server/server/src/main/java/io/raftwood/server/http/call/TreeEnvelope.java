@@ -34,7 +34,11 @@ public final class TreeEnvelope {
     codes.put(Outcome.NO_SUCH_TREE, 801);
     for (Outcome failure :
         List.of(
-            Outcome.NO_QUORUM, Outcome.OVERLOADED, Outcome.DISK_FULL, Outcome.OUTCOME_UNKNOWN)) {
+            Outcome.NO_QUORUM,
+            Outcome.OVERLOADED,
+            Outcome.DISK_FULL,
+            Outcome.DATABASE_FULL,
+            Outcome.OUTCOME_UNKNOWN)) {
       codes.put(failure, 802);
     }
     codes.put(Outcome.COMPARE_FAILED, 804);
@@ -94,6 +98,8 @@ public final class TreeEnvelope {
         return "overloaded; nothing was done" + behind(detail);
       case DISK_FULL:
         return "no room on the disks for more data; nothing was done" + behind(detail);
+      case DATABASE_FULL:
+        return "no room in the database for more data; nothing was done" + behind(detail);
       case OUTCOME_UNKNOWN:
         return "no answer in time; the outcome is unknown: it may have been done, or may still be"
             + behind(detail);

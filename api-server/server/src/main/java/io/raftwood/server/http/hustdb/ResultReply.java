@@ -59,7 +59,7 @@ final class ResultReply implements KvResult.Handler<Reply> {
 
   @Override
   public Reply aboveLimit(KvResult.AboveLimit result) {
-    return Reply.of(Outcome.TOO_LONG, "value exceeds the limit of database 0");
+    return Reply.of(Outcome.TOO_LONG, "value exceeds the limit of the database");
   }
 
   @Override

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Lists keys as {@code SCAN} does, and measures them by {@code MEMORY USAGE}. One step at a time; a
- * step that has failed can be repeated.
+ * Lists keys as {@code SCAN} does, and measures them by {@code MEMORY USAGE}; then tables and
+ * trees. One step at a time; a step that has failed can be repeated.
  */
 final class SizeScan implements AutoCloseable {
   private static final int LISTED = 1000;
@@ -40,6 +40,7 @@ final class SizeScan implements AutoCloseable {
   private final Reservation memory;
   private final GlobPattern pattern;
   private final SizeTable table;
+  private final ContainerScan containers;
   private final Deque<Integer> unlisted;
   private ScanPosition position = ScanPosition.at(0);
 
@@ -54,7 +55,13 @@ final class SizeScan implements AutoCloseable {
   /** What a client asks for, under an {@code id} of its choice. */
   record Job(Bytes id, DatabaseSet databases, Bytes prefix, Bytes separator) {}
 
-  SizeScan(Job job, GroupStore store, Supplier<Bundle> bundles, Reservation memory) {
+  SizeScan(
+      Job job,
+      GroupStore store,
+      Supplier<Bundle> bundles,
+      ContainerScan.Pages pages,
+      Reservation memory) {
+    containers = new ContainerScan(job, pages);
     this.store = store;
     this.bundles = bundles;
     this.memory = memory;
@@ -69,16 +76,27 @@ final class SizeScan implements AutoCloseable {
     return table;
   }
 
+  ContainerScan containers() {
+    return containers;
+  }
+
   /** The keys whose first elements are more than one command may read. */
   long unmeasured() {
     return unmeasured;
   }
 
   boolean isDone() {
+    return hasAllKeys() && containers.isDone();
+  }
+
+  private boolean hasAllKeys() {
     return unlisted.isEmpty() && names.isEmpty();
   }
 
   CompletableFuture<Void> step(RequestOptions options) {
+    if (hasAllKeys()) {
+      return containers.step(options);
+    }
     return names.isEmpty() ? list(options) : measure(options);
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.top;
 
+import io.raftwood.admin.LimitAdmin;
 import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.memory.ByteBudget;
 import io.raftwood.raft.Bundle;
@@ -42,10 +43,14 @@ public final class SizeScans {
 
   private record Open(SizeScan scan, long polledNanos) {}
 
-  /** Scans of {@code store}, which hold their names in {@code memory}. */
-  public SizeScans(GroupStore store, Supplier<Bundle> bundles, ByteBudget memory) {
+  /**
+   * Scans of the keys in {@code store} and of tables and trees, which hold their names in {@code
+   * memory}.
+   */
+  public SizeScans(
+      GroupStore store, Supplier<Bundle> bundles, LimitAdmin databases, ByteBudget memory) {
     this(
-        job -> new SizeScan(job, store, bundles, new Reservation(memory)),
+        job -> new SizeScan(job, store, bundles, databases::sizes, new Reservation(memory)),
         System::nanoTime,
         nanos -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run));
   }

@@ -18,6 +18,7 @@ import io.raftwood.server.http.redis.RedisKeysHandler;
 import io.raftwood.server.response.KeySizesResponse;
 import io.raftwood.server.response.TopResponse;
 import io.raftwood.top.ClusterTop;
+import io.raftwood.top.ContainerSizes;
 import io.raftwood.top.Cost;
 import io.raftwood.top.CostTable;
 import io.raftwood.top.RequestSampler;
@@ -32,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** {@code admin/top} and {@code admin/sizes}. Both show keys of all databases. */
+/** {@code admin/top} and {@code admin/sizes}. Both show names of all databases. */
 public final class TopHandler {
   private static final RequestParameters PARAMETERS = new RequestParameters(HustdbDialect.DEFAULT);
   private static final int SECONDS_DEFAULT = 10;
@@ -116,11 +117,15 @@ public final class TopHandler {
 
   private static Reply progress(SizeScan scan) {
     SizeTable table = scan.table();
+    Optional<ContainerSizes> tables = scan.containers().tables();
+    Optional<ContainerSizes> trees = scan.containers().trees();
     return AdminHandler.compactJson(
         new KeySizesResponse(
             scan.isDone(),
             table.keys(),
-            table.bytes(),
+            table.bytes()
+                + tables.map(ContainerSizes::bytes).orElse(0L)
+                + trees.map(ContainerSizes::bytes).orElse(0L),
             scan.unmeasured(),
             table.isPruned(),
             table.largestFolders().stream()
@@ -129,7 +134,21 @@ public final class TopHandler {
                 .toList(),
             table.largestKeys().stream()
                 .map(row -> new KeySizesResponse.Key(subject(row.subject()), row.bytes()))
-                .toList()));
+                .toList(),
+            tables.map(TopHandler::containers),
+            trees.map(TopHandler::containers)));
+  }
+
+  private static KeySizesResponse.Containers containers(ContainerSizes sizes) {
+    return new KeySizesResponse.Containers(
+        sizes.count(),
+        sizes.bytes(),
+        sizes.isEstimated(),
+        sizes.largest().stream()
+            .map(row ->
+                new KeySizesResponse.Container(
+                    subject(row.subject()), row.bytes(), row.records(), row.estimated()))
+            .toList());
   }
 
   private static TopResponse.Subject subject(Subject subject) {

@@ -62,6 +62,7 @@ const REASONS = {
   'no-quorum': 'No leader is available.',
   overloaded: 'The node is overloaded.',
   'disk-full': 'The disks are full.',
+  'database-full': 'The database is at its limit.',
   'too-many-watchers': 'This node has too many watchers. Try another node.',
   'not-ready': 'The node is not ready yet.',
   'confined-admin': 'An admin must have all databases and channels.',
@@ -70,7 +71,7 @@ const REASONS = {
 };
 
 /** Refusals after which a change is known not to take effect. */
-const UNCHANGED = new Set(['no-quorum', 'overloaded', 'disk-full', 'not-ready']);
+const UNCHANGED = new Set(['no-quorum', 'overloaded', 'disk-full', 'database-full', 'not-ready']);
 
 /** @param {string} error */
 function explained(error) {

@@ -6,7 +6,7 @@ import { address } from './screen.js';
 /**
  * @typedef {{database?: number, name?: string, nameBase64?: string, cut?: boolean}} Subject
  * @typedef {Subject & {keys: number, bytes: number}} Size
- * @typedef {{done: boolean, keys: number, bytes: number, unmeasured: number, pruned: boolean, prefixes: Size[], largest: Size[]}} Scan
+ * @typedef {{done: boolean, keys: number, bytes: number, unmeasured: number, pruned: boolean, prefixes: Size[], largest: Size[], tables?: {bytes: number}, trees?: {bytes: number}}} Scan
  * @typedef {{db: string, prefix: string, separator: string}} Scope
  */
 
@@ -61,9 +61,11 @@ export async function sizes(root, scope, signal) {
 }
 
 /** @param {Scan} scan */
-function summary({ done, keys, bytes, unmeasured, pruned }) {
+function summary({ done, keys, bytes, unmeasured, pruned, tables, trees }) {
+  const others = (tables?.bytes ?? 0) + (trees?.bytes ?? 0);
   return [
-    `${size(bytes)} in ${keys.toLocaleString('en')} ${keys === 1 ? 'key' : 'keys'}${done ? '' : ' so far'}.`,
+    `${size(bytes - others)} in ${keys.toLocaleString('en')} ${keys === 1 ? 'key' : 'keys'}${done ? '' : ' so far'}.`,
+    others > 0 && ` ${size(others)} in tables and trees.`,
     unmeasured > 0 && ` Too large to measure: ${unmeasured}.`,
     pruned && ' The figures of prefixes are lower bounds.',
   ];

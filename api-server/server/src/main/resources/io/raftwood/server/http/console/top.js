@@ -83,5 +83,5 @@ function tables({ seconds, missing, nodes, apis, databases, users, keys }, measu
 function hotKey(cost) {
   const plain = cost.kind === 'key';
   const name = plain ? keyLink(cost) : el('span', { class: 'text' }, nameOf(cost));
-  return el('span', {}, el('span', { class: 'type string' }, plain ? `db ${cost.database}` : cost.kind), ' ', name);
+  return el('span', {}, el('span', { class: 'type string' }, plain ? `db ${cost.database}` : cost.database ? `db ${cost.database} ${cost.kind}` : cost.kind), ' ', name);
 }

@@ -7,7 +7,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.kv.size.SizeListing;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.FakeBundle;
@@ -15,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,9 +37,16 @@ class SizeScansTest {
   private final Deque<Runnable> expiries = new ArrayDeque<>();
   private final SizeScans scans =
       new SizeScans(
-          job -> new SizeScan(job, store, FakeBundle::new, new Reservation(memory)),
+          job ->
+              new SizeScan(
+                  job, store, FakeBundle::new, SizeScansTest::noTables, new Reservation(memory)),
           () -> clock.addAndGet(TICK),
           this::timer);
+
+  private static CompletableFuture<Optional<SizeListing.Page>> noTables(
+      SizeListing listing, RequestOptions options) {
+    return CompletableFuture.completedFuture(Optional.of(new SizeListing.Page(List.of(), false)));
+  }
 
   private Executor timer(long nanos) {
     if (nanos == SizeScans.IDLE_MAX.toNanos()) {
@@ -80,8 +90,8 @@ class SizeScansTest {
     assertThat(askAndRest(1)).isCompletedWithValue(0L);
     assertThat(askAndRest(1)).isCompletedWithValue(64L);
     expiries.remove().run();
-    assertThat(memory.used()).isPositive();
-
+    assertThat(askAndRest(1)).isCompletedWithValue(100L);
+    assertThat(memory.used()).as("tables and trees are still to come").isPositive();
     assertThat(askAndRest(1)).isCompletedWithValue(100L);
     assertThat(memory.used()).isZero();
   }
