@@ -15,6 +15,13 @@ public record Splits(Cluster cluster) {
     await(slot);
   }
 
+  /** Unpins these empty databases, so that their keys lie in all groups. */
+  public void spread(int... databases) {
+    for (int database : databases) {
+      new CommandsHere(cluster).run("admin databases unpin " + database).ok();
+    }
+  }
+
   public void begin(int slot) throws IOException {
     String group =
         groups(growth(responding().findFirst().orElseThrow()))

@@ -77,7 +77,8 @@ final class NodeReadiness {
       checks.add(new HealthCheck("hash-tags", false, "waiting to learn whether they are on"));
     }
     if (loops.defaults().areDue()) {
-      checks.add(new HealthCheck("defaults", false, "healing and JSON are about to be turned on"));
+      String why = "healing, JSON or default pins are about to be set; pins need all founders";
+      checks.add(new HealthCheck("defaults", false, why));
     }
     node.levels
         .control()

@@ -221,7 +221,13 @@ final class NodeReplication implements AutoCloseable {
     var censuses = new CensusTaker(cluster, router, longQueries);
     ControlLoops loops =
         new ControlLoops(
-            new Surveyor(membership.observer(), runtime.transport(), guard, censuses, longQueries),
+            new Surveyor(
+                membership.observer(),
+                runtime.transport(),
+                guard,
+                censuses,
+                longQueries,
+                levels::level),
             replicas,
             membership.meta(),
             router::read,

@@ -182,10 +182,13 @@ final class TortureRun {
     Endpoints endpoints =
         new Endpoints(
             cluster.addresses(), cluster.redisAddresses(), settings.timeout(), timeline, seed);
+    int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
     for (Workload workload : workloads) {
+      for (int database : workload.spreadDatabases(clients)) {
+        cluster.placements().pins().spread(database);
+      }
       workload.prepare(endpoints);
     }
-    int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
     boolean whole;
     Optional<ColdReadsCheck> misses =
         plan.coldReads() ? Optional.of(new ColdReadsCheck()) : Optional.empty();

@@ -6,6 +6,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Deadline;
 import io.raftwood.slot.SlotRule;
 import io.raftwood.top.ClusterTop;
@@ -76,11 +77,14 @@ public interface ClusterAdmin {
   CompletableFuture<List<GroupCheck>> check(JobProgress progress);
 
   /**
-   * Takes over the hash tags of {@code rule}, and its pins for the databases that have none. Waits
+   * Takes over a backup's {@code rule}, except for the databases whose pins were chosen here. Waits
    * for that, and says why it was refused. Safe to repeat.
+   *
+   * @param unused the databases of which the backup does not tell whether they are to be spread
    */
-  default CompletableFuture<Optional<String>> setSlotRule(SlotRule rule, Deadline deadline) {
-    return new SlotRules(this).set(rule, deadline);
+  default CompletableFuture<Optional<String>> setSlotRule(
+      SlotRule rule, DatabaseSet unused, Deadline deadline) {
+    return new SlotRules(this).set(rule, unused, deadline);
   }
 
   /** The user accounts, as this node knows them. */

@@ -47,7 +47,10 @@ public interface GrowthAdmin {
   CompletableFuture<Survey> apply(
       Function<ClusterMap, List<GrowthGoal.Target>> ranges, Deadline deadline);
 
-  /** Splits one group, and moves nothing. With {@code force}, nodes may also be down. */
+  /**
+   * Splits one group, and moves nothing. The first split pins the unused databases. With {@code
+   * force}, nodes may also be down.
+   */
   CompletableFuture<Survey> split(String group, int cut, boolean force, Deadline deadline);
 
   /** Has the split guard forget the requests that used {@code database}, or all. */

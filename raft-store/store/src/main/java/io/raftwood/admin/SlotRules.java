@@ -6,6 +6,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.growth.Survey;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.slot.SlotRule;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Changes the cluster's slot rule through {@code admin}. Results say why that was refused. */
 public record SlotRules(ClusterAdmin admin) {
@@ -76,22 +78,31 @@ public record SlotRules(ClusterAdmin admin) {
                 : Optional.empty());
   }
 
-  CompletableFuture<Optional<String>> set(SlotRule rule, Deadline deadline) {
+  CompletableFuture<Optional<String>> set(SlotRule rule, DatabaseSet unused, Deadline deadline) {
     return begin(rule, deadline)
         .thenCompose(unlessRefused(() -> await(now -> now.hashTags() == rule.hashTags(), deadline)))
-        .thenCompose(unlessRefused(() -> addPins(rule.pins(), deadline)));
+        .thenCompose(unlessRefused(() -> adoptPins(rule.pins(), unused, deadline)));
   }
 
-  private CompletableFuture<Optional<String>> addPins(
-      Map<Integer, Integer> pins, Deadline deadline) {
-    Map<Integer, Integer> missing = new TreeMap<>(pins);
-    missing.keySet().removeAll(sharding().rule().pins().keySet());
-    return missing.isEmpty()
+  private CompletableFuture<Optional<String>> adoptPins(
+      Map<Integer, Integer> pins, DatabaseSet unused, Deadline deadline) {
+    Sharding now = sharding();
+    Map<Integer, Integer> pinned = new TreeMap<>(pins);
+    pinned.keySet().removeIf(n -> now.rule().pins().containsKey(n) && !now.hasDefaultPin(n));
+    // A new cluster with several groups may have yet to set its default pins. One group decides
+    // when it splits.
+    boolean several = admin.clusterMap().filter(map -> map.dataGroups().size() > 1).isPresent();
+    Set<Integer> spread =
+        DatabaseSet.ALL.numbers().stream()
+            .filter(n -> several ? now.isOpen(n) : now.hasDefaultPin(n))
+            .filter(n -> !pins.containsKey(n) && !unused.contains(n))
+            .collect(Collectors.toSet());
+    var change = new ShardingCommand.SetPins(pinned, spread);
+    return pinned.isEmpty() && spread.isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
-        : propose(new ShardingCommand.SetPins(missing, Set.of()), deadline)
+        : propose(change, deadline)
             .thenCompose(
-                unlessRefused(
-                    () -> await(now -> now.pins().keySet().containsAll(pins.keySet()), deadline)));
+                unlessRefused(() -> await(rule -> change.appliedTo(rule).equals(rule), deadline)));
   }
 
   private static Function<Optional<String>, CompletableFuture<Optional<String>>> unlessRefused(

@@ -1,9 +1,11 @@
 package io.raftwood.cluster;
 
 import io.raftwood.bytes.Layout;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -14,32 +16,83 @@ import java.util.stream.Stream;
  * @param splits those that are done, oldest first
  * @param pending the split in progress
  * @param goal what further splits and moves are to lead to
+ * @param choices tells default pins from chosen ones
  */
 public record Sharding(
     SlotRule rule,
     RuleChange ruleChange,
     List<GroupSplit> splits,
     Optional<GroupSplit> pending,
-    Optional<GrowthGoal> goal) {
+    Optional<GrowthGoal> goal,
+    PinChoices choices) {
   /** No split makes more data groups than this: each costs its hosts threads and memory. */
   public static final int DATA_GROUPS_MAX = 64;
 
   /** The sharding of a newly formed cluster. */
   public static final Sharding INITIAL =
       new Sharding(
-          SlotRule.WHOLE_NAME, RuleChange.NONE, List.of(), Optional.empty(), Optional.empty());
+          SlotRule.WHOLE_NAME,
+          RuleChange.NONE,
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          PinChoices.NONE);
 
+  private static final int WITH_GOAL = 1;
+  private static final int WITH_CHOICES = 2;
+
+  /** Without choices it is what builds before feature level 10 read too. */
   public static final Layout<Sharding> LAYOUT =
-      f ->
-          new Sharding(
-              f.field(Sharding::rule, SlotRule.LAYOUT),
-              f.field(Sharding::ruleChange, RuleChange.LAYOUT),
-              f.list(Sharding::splits, GroupSplit.LAYOUT),
-              f.optional(Sharding::pending, GroupSplit.LAYOUT),
-              f.optional(Sharding::goal, GrowthGoal.LAYOUT));
+      f -> {
+        SlotRule rule = f.field(Sharding::rule, SlotRule.LAYOUT);
+        RuleChange change = f.field(Sharding::ruleChange, RuleChange.LAYOUT);
+        List<GroupSplit> splits = f.list(Sharding::splits, GroupSplit.LAYOUT);
+        Optional<GroupSplit> pending = f.optional(Sharding::pending, GroupSplit.LAYOUT);
+        int flags = f.count(Sharding::flags, 0, WITH_GOAL | WITH_CHOICES);
+        return new Sharding(
+            rule,
+            change,
+            splits,
+            pending,
+            (flags & WITH_GOAL) == 0
+                ? Optional.empty()
+                : Optional.of(f.field(all -> all.goal.orElseThrow(), GrowthGoal.LAYOUT)),
+            (flags & WITH_CHOICES) == 0
+                ? PinChoices.NONE
+                : f.field(Sharding::choices, PinChoices.LAYOUT));
+      };
 
   public Sharding {
     splits = List.copyOf(splits);
+  }
+
+  private int flags() {
+    return (goal.isPresent() ? WITH_GOAL : 0)
+        | (choices.equals(PinChoices.NONE) ? 0 : WITH_CHOICES);
+  }
+
+  /** Whether {@code database} has a pin that nobody has chosen. */
+  public boolean hasDefaultPin(int database) {
+    return rule.pins().containsKey(database)
+        && choices.defaults().contains(database)
+        && !choices.chosen().contains(database);
+  }
+
+  /** The databases that could be pinned, and that nobody has chosen to spread; ascending. */
+  public List<Integer> undecided() {
+    return IntStream.range(1, KvLimits.DATABASES)
+        .filter(n -> !rule.pins().containsKey(n) && !choices.chosen().contains(n))
+        .boxed()
+        .toList();
+  }
+
+  /** Whether nobody has chosen where {@code database} lies. */
+  public boolean isOpen(int database) {
+    return hasDefaultPin(database) || undecided().contains(database);
+  }
+
+  public Sharding with(PinChoices next) {
+    return new Sharding(rule, ruleChange, splits, pending, goal, next);
   }
 
   /** The cluster's slot epoch: the highest of any group. */
@@ -68,11 +121,11 @@ public record Sharding(
   }
 
   public Sharding withPending(Optional<GroupSplit> split) {
-    return new Sharding(rule, ruleChange, splits, split, goal);
+    return new Sharding(rule, ruleChange, splits, split, goal, choices);
   }
 
   public Sharding withGoal(Optional<GrowthGoal> next) {
-    return new Sharding(rule, ruleChange, splits, pending, next);
+    return new Sharding(rule, ruleChange, splits, pending, next, choices);
   }
 
   /** Whether a split is in progress, or there is a goal. */
@@ -107,7 +160,7 @@ public record Sharding(
             ruleChange.slotEpoch(),
             "",
             Optional.of(wanted.pins()).filter(pins -> !pins.equals(rule.pins())));
-    return new Sharding(rule, begun, splits, pending, goal);
+    return new Sharding(rule, begun, splits, pending, goal, choices);
   }
 
   /** With another rule at once. */
@@ -124,7 +177,8 @@ public record Sharding(
         new RuleChange(ruleChange.version() + 1, stage, epoch, obstacle, ruleChange.pins()),
         splits,
         pending,
-        goal);
+        goal,
+        choices);
   }
 
   Sharding afterSplit(long revision) {
@@ -133,6 +187,7 @@ public record Sharding(
         ruleChange,
         Stream.concat(splits.stream(), Stream.of(pending.orElseThrow().done(revision))).toList(),
         Optional.empty(),
-        goal);
+        goal,
+        choices);
   }
 }

@@ -68,8 +68,11 @@ final class BackupRestore {
     ClusterSummary cluster = ClusterSummary.ask(session);
     MissingUsers missing = MissingUsers.ask(session, manifest);
     String id = id(manifest, cluster, dropLead);
+    // From one group into several is like a first split: unused databases keep their default pins.
+    boolean grows = manifest.views().size() == 1 && cluster.groups().size() > 1;
     session.send(
         request("begin", id)
+            .with("unused", grows ? UnusedDatabases.in(reader, manifest) : "")
             .with("revision", manifest.highest("revision"))
             .with("clock", clock)
             .with("hash-tags", String.valueOf(manifest.hashTags()))

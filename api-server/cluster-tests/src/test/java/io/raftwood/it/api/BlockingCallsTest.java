@@ -9,6 +9,7 @@ import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.EmbeddedCluster;
+import io.raftwood.it.Splits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,7 @@ class BlockingCallsTest {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", PORTS.get(i).toString()));
     }
     cluster = EmbeddedCluster.start(spec, directory);
+    new Splits(cluster).spread(2, 3, 4, 5, 6, 7, 8);
   }
 
   @AfterAll

@@ -43,6 +43,7 @@ class DatabaseLimitsTest {
       spec = spec.withEnvironment(node, Map.of("RAFTWOOD_REDIS_PORT", "" + ports.get(node)));
     }
     cluster = EmbeddedCluster.start(spec, directory);
+    new Splits(cluster).spread(1, 3);
   }
 
   @AfterAll

@@ -140,6 +140,7 @@ class ApplicationsGrowthIT {
     List<JSONObject> groups = growth(cluster).getList("groups", JSONObject.class);
     assertThat(groups)
         .map(group -> group.getList("databases", Integer.class))
+        .map(pinned -> pinned.stream().filter(database -> database <= 4).toList())
         .containsExactlyInAnyOrder(List.of(1), List.of(2), List.of(3), List.of(4));
     assertThat(groups)
         .flatMap(group -> group.getList("voters", String.class))

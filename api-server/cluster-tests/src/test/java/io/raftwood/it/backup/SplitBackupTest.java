@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,7 @@ class SplitBackupTest {
     long expires = System.currentTimeMillis() + Duration.ofDays(2).toMillis();
     new ImportedLines(TestSettings.seed("split-backup"), expires).write(lines, 4_000, 500);
     Path backup = directory.resolve("all.backup");
+    Path ofOneGroup = directory.resolve("one.backup");
     List<String> before;
     long acknowledged;
     try (Cluster source = cluster("source", 3, 1)) {
@@ -45,6 +47,9 @@ class SplitBackupTest {
       commands.run("import -", taggedLines()).ok();
       commands.run("admin databases pin 11 --slot 600").ok();
       commands.run("admin databases limit 11 1MiB --policy volatile-lru").ok();
+      commands.run("import -", "{\"kind\":\"key\",\"db\":12,\"key\":\"k\",\"value\":\"v\"}\n").ok();
+      new Splits(source).spread(13);
+      commands.run("backup save " + ofOneGroup).ok();
       before = exported(commands);
       try (BackupLoad load = new BackupLoad(source)) {
         load.awaitWrites(20);
@@ -78,6 +83,14 @@ class SplitBackupTest {
     List<String> one = restored(backup, 1);
     assertWhole(one, before, acknowledged);
     assertThat(restored(backup, 4)).isEqualTo(one);
+
+    try (Cluster target = cluster("grown", 1, 2)) {
+      CommandsHere commands = new CommandsHere(target);
+      commands.run("admin databases pin 11 --slot 7").ok();
+      commands.run("backup restore " + ofOneGroup).ok();
+      assertThat(pins(commands)).hasSize(14).doesNotContainKey(12).containsEntry(11, 7);
+      assertThat(exported(commands)).isEqualTo(before);
+    }
   }
 
   @Test
@@ -175,11 +188,22 @@ class SplitBackupTest {
       assertThat(pinned.getList("groups", JSONObject.class))
           .map(part -> part.getString("group"))
           .containsExactly(pinned.getString("group"));
+      assertThat(pins(commands)).hasSize(13).doesNotContainKeys(12, 13);
       for (int i = 0; i < 50; i += 7) {
         commands.run("kv get {user" + i + "}:name").ok();
       }
       return exported(commands);
     }
+  }
+
+  private static Map<Integer, Integer> pins(CommandsHere commands) {
+    return JSON
+        .parseObject(commands.run("admin databases -o json").ok())
+        .getList("databases", JSONObject.class)
+        .stream()
+        .filter(one -> one.getBooleanValue("pinned"))
+        .collect(
+            Collectors.toMap(one -> one.getInteger("database"), one -> one.getInteger("slot")));
   }
 
   private Cluster cluster(String name, int nodes, int groups) throws IOException {

@@ -8,6 +8,7 @@ import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere;
 import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlainHttp;
+import io.raftwood.it.Splits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,7 @@ class UndoFlushTest {
     try (EmbeddedCluster started = EmbeddedCluster.start(spec, directory)) {
       cluster = started;
       commands = new CommandsHere(cluster);
+      new Splits(cluster).spread(3);
       commands.run("admin databases pin 4 --group data-1").ok();
       Await.until(
           "history on every replica",

@@ -26,7 +26,8 @@ class InterruptedFoundingTest {
 
   @Test
   void aClusterGetsItsDefaultsAfterAnInterruptionInEachPhase() throws Exception {
-    ClusterSpec spec = ClusterSpec.threeNodes().withNodes(1).with("cache.enabled", "false");
+    ClusterSpec spec =
+        ClusterSpec.threeNodes().withNodes(1).withDataGroups(2).with("cache.enabled", "false");
     try (Cluster cluster = EmbeddedCluster.start(spec, directory)) {
       NodeFiles node = cluster.node(0);
       cluster.stop(0);
@@ -42,6 +43,7 @@ class InterruptedFoundingTest {
           .containsPattern("\"enabled\": *true");
       assertThat(http.ask(0, "GET", "/admin/json", "", "").text()).containsPattern("\"on\": *true");
       assertThat(http.ask(0, "GET", "/admin/healing", "", "").text()).contains("delayMillis");
+      assertThat(http.ask(0, "POST", "/redis?db=15", "", "MSET a 1 zz 2").text()).startsWith("+OK");
       Await.until(
           "the end of the founding",
           Cluster.READY_LIMIT,
@@ -60,7 +62,7 @@ class InterruptedFoundingTest {
               new NodeAddress("127.0.0.1", node.httpPort()),
               new NodeAddress("127.0.0.1", node.raftPort()),
               self.incarnation());
-      Formation formation = new Formation(1, List.of(member));
+      Formation formation = new Formation(2, List.of(member));
       data.save(List.of(self, self.prepared(formation), self.formed(formation, 0)).get(phase));
     }
   }

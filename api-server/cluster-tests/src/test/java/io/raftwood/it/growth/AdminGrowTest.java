@@ -11,6 +11,8 @@ import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlacementAdmin;
 import io.raftwood.it.PlainHttp;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,13 +63,38 @@ class AdminGrowTest {
       assertThat(grown.out()).as(grown.err()).endsWith("done\n");
       assertThat(admin(cluster, "grow --groups 2").out())
           .contains("512..1024", "n4", "no splits or moves")
-          .containsPattern("512\\.\\.1024 .* [12]\n");
+          .containsPattern("512\\.\\.1024 .* 2,5,7,9,11,13,15\n");
       assertThat(admin(cluster, "grow --groups 1").err()).contains("cannot be merged");
       assertThat(http.ask(3, "GET", "/get?key=zz", "", "").text()).isEqualTo("2");
       assertThat(admin(cluster, "guard").out()).contains("mset", "sinter");
       assertPinnedDatabasesWork(http);
       assertThat(admin(cluster, "check").exitCode()).isZero();
       cancelsASplitThatWaitsForAVoter(cluster);
+    }
+  }
+
+  @Test
+  void aServiceInItsOwnDatabaseRunsThroughGrowth(@TempDir Path directory) throws Exception {
+    try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm(), directory)) {
+      Shop running = new Shop(cluster, 3);
+      running.sell();
+      CompletableFuture<CliRun> growth =
+          CompletableFuture.supplyAsync(
+              () -> admin(cluster, "grow --groups 3 --wait --wait-timeout 180"),
+              Thread.ofPlatform().daemon()::start);
+      while (!growth.isDone()) {
+        running.sell();
+      }
+      assertThat(growth.join().out())
+          .as(growth.join().err())
+          .containsPattern("pin database 3 to slot \\d+, for /batch, /txn")
+          .endsWith("done\n");
+
+      for (Shop shop : List.of(running, new Shop(cluster, 5))) {
+        shop.sell();
+        shop.assertComplete();
+      }
+      assertThat(admin(cluster, "check").exitCode()).isZero();
     }
   }
 
@@ -84,6 +111,7 @@ class AdminGrowTest {
     CliRun plan = admin(cluster, dryRun);
     assertThat(plan.out())
         .contains("pin database 1 to slot 0, for mset", "pin database 2 to slot 512, for mset")
+        .contains("pin the unused databases by default: 3, 4, 5,")
         .contains("split data-1 off data-0 at slot 512", " to n4");
     assertThat(plan.err()).contains("warning: the split guard").doesNotContain("hash tags");
 

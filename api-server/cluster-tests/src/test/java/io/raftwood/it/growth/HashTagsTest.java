@@ -8,11 +8,14 @@ import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
+import io.raftwood.it.CommandsHere;
 import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlacementAdmin;
 import io.raftwood.it.PlainHttp;
+import io.raftwood.it.Splits;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -43,6 +46,7 @@ class HashTagsTest {
                 .withDataGroups(2)
                 .withEnvironment(2, Map.of("RAFTWOOD_REDIS_PORT", "" + port)),
             directory);
+    new Splits(cluster).spread(3, 4, 5, 6);
     // A script that is applied during a change of leader may be counted twice, or not at all.
     redis = new RespClient(port);
     assertThat(redis.ask("MSET", "zz", "1", "{zz}1", "2")).isEqualTo("+OK\r\n");
@@ -206,11 +210,33 @@ class HashTagsTest {
   }
 
   @Test
+  void unusedDatabasesBeginPinnedAndAnImportSaysSo() throws IOException {
+    for (int database : List.of(1, 2)) {
+      try (RespClient app = inDatabase(database)) {
+        assertThat(app.ask("MSET", "a", "1", "zz", "1", "{zz}1", "1")).isEqualTo("+OK\r\n");
+      }
+    }
+    assertThat(run("admin hash-tags off --force").exitCode()).isZero();
+    assertThat(run("admin databases").out())
+        .containsPattern("(?m)^1 +3 .* data-0 ")
+        .containsPattern("(?m)^2 +3 .* data-1 ");
+
+    String line = "{'kind':'key','db':%d,'key':'k','value':'v'}\n".replace('\'', '"');
+    String lines = line.formatted(0) + line.formatted(6) + line.formatted(9);
+    CommandsHere.Ending imported = new CommandsHere(cluster).run("import -", lines);
+    imported.ok();
+    assertThat(imported.err().lines().filter(said -> said.contains("pinned")))
+        .containsExactly(
+            "raftwood: database 9 is pinned, so its import will fill one group, data-0. To spread"
+                + " it, run 'raftwood admin databases unpin 9' while it is empty");
+  }
+
+  @Test
   void aPinChangesOnlyIfNoKeyChangesItsGroup() throws IOException {
     try (RespClient app = inDatabase(3)) {
       app.ask("SET", "a", "1");
       app.ask("SET", "zz", "1");
-      assertRefused("pin 3", "database 3 has keys in 2 groups");
+      assertRefused("pin 3", "database 3 has data in 2 groups");
       assertRefused("pin 3 --group data-1", "stays unpinned: data-0: the key 'a' of database 3");
       assertRefused("pin 3 --group meta", "no data group");
       assertThat(run("admin databases pin 0").err()).contains("only databases 1 to 15");

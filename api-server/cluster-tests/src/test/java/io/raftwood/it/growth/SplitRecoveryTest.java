@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
@@ -152,11 +153,14 @@ class SplitRecoveryTest {
 
   /** Database 3 was pinned after the copy of n3's disk, and before the splits. */
   private static void assertPinned() {
-    assertThat(JSON.parseObject(ask("/admin/databases")).getJSONArray("databases").getJSONObject(1))
-        .containsEntry("slot", 600)
-        .satisfies(database ->
-            assertThat(database.get("groups").toString())
-                .startsWith("[{\"group\":\"data-1\",\"keys\":" + KEYS + ","));
+    assertThat(JSON.parseObject(ask("/admin/databases")).getList("databases", JSONObject.class))
+        .filteredOn(database -> database.getIntValue("database") == 3)
+        .singleElement()
+        .satisfies(database -> {
+          assertThat(database).containsEntry("slot", 600);
+          assertThat(database.get("groups").toString())
+              .startsWith("[{\"group\":\"data-1\",\"keys\":" + KEYS + ",");
+        });
   }
 
   private static void stopAll() throws InterruptedException {

@@ -88,6 +88,7 @@ class FollowIT {
     ClusterSpec spec =
         ClusterSpec.calm().withNodes(1).withDataGroups(2).with("redis.port", "" + raftwood);
     cluster = EmbeddedCluster.start(spec.with("redis.allow-flush", "true"), home);
+    new Splits(cluster).spread(3, 4, 5);
   }
 
   @AfterAll

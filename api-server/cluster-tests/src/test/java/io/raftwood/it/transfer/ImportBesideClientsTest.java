@@ -9,6 +9,7 @@ import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere;
 import io.raftwood.it.CommandsHere.Ending;
 import io.raftwood.it.EmbeddedCluster;
+import io.raftwood.it.Splits;
 import io.raftwood.it.TestSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,7 @@ class ImportBesideClientsTest {
     int port = FreePorts.take(1).get(0);
     ClusterSpec spec = ClusterSpec.calm().withNodes(1).withDataGroups(2);
     cluster = EmbeddedCluster.start(spec.with("redis.port", String.valueOf(port)), data);
+    new Splits(cluster).spread(1);
     redis = new RespClient(port);
     redis.ask("SELECT", "1");
   }

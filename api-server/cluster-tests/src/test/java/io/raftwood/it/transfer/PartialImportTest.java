@@ -13,6 +13,7 @@ import io.raftwood.it.CommandsHere;
 import io.raftwood.it.CommandsHere.Ending;
 import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlainHttp;
+import io.raftwood.it.Splits;
 import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.kv.redis.ObjectType;
@@ -66,6 +67,7 @@ class PartialImportTest {
                 .with("redis.port", String.valueOf(port)),
             data);
     commands = new CommandsHere(cluster);
+    new Splits(cluster).spread(2);
     redis = new RespClient(port);
   }
 

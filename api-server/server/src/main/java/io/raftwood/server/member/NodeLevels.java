@@ -44,6 +44,8 @@ public final class NodeLevels implements MetaLevel {
 
   private final DataDirectory data;
   private final ReplicaHost replicas;
+  private final ClusterDirectory cluster;
+  private final MemberLevels members;
   private final JoinLevelGuard newcomers;
   private final LevelRaiser raiser;
   private final LevelControl control;
@@ -68,7 +70,8 @@ public final class NodeLevels implements MetaLevel {
     this.data = data;
     this.replicas = replicas;
     this.current = current;
-    MemberLevels members = new MemberLevels(runtime.transport());
+    this.cluster = cluster;
+    members = new MemberLevels(runtime.transport());
     newcomers = new JoinLevelGuard(cluster::map, members, this::highest);
     raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers, raiseDelay);
     floor = new FloorWait(data, replicas, new FloorCheck(members), runtime.ticker());
@@ -141,6 +144,13 @@ public final class NodeLevels implements MetaLevel {
     return data.isFounding();
   }
 
+  @Override
+  public boolean beginsAtNewest() {
+    return level() >= FeatureLevel.NEWEST
+        || (data.level() == FeatureLevel.NEWEST
+            && cluster.map().filter(members::anyLacksNewest).isEmpty());
+  }
+
   private int highest() {
     return replicas.replicas().stream().mapToInt(RaftGroup::level).max().orElse(FeatureLevel.FIRST);
   }
@@ -159,6 +169,10 @@ public final class NodeLevels implements MetaLevel {
       begun = Optional.of(Deadline.after(BEGINNING));
     }
     raiser.tick(level());
+    if (hasJustFounded() && level() < FeatureLevel.NEWEST) {
+      // For beginsAtNewest: otherwise only the leader asks.
+      cluster.map().ifPresent(members::refresh);
+    }
   }
 
   /** Refuses to send what a member of the cluster may be unable to read. */

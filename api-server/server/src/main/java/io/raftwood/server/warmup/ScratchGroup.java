@@ -7,6 +7,7 @@ import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.PinChoices;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.InitialPlacement;
@@ -85,7 +86,8 @@ final class ScratchGroup implements AutoCloseable {
           new RuleChange(1, RuleChange.Stage.IDLE, 1, "", Optional.empty()),
           List.of(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          PinChoices.NONE);
 
   final ClusterDirectory cluster = new ClusterDirectory();
 

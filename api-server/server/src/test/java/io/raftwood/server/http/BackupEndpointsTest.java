@@ -136,6 +136,7 @@ class BackupEndpointsTest {
         "malformed-parameter:groups",
         "/admin/backup/open?millis=1&groups=a,a&backup=" + ID,
         NOTHING);
+    refused(400, "malformed-parameter:unused", RESTORE + "&unused=16", NOTHING);
     for (String pins : List.of("0:1", "16:1", "1:1024", "1", ",")) {
       refused(400, "malformed-parameter:pins", RESTORE + "&pins=" + pins, NOTHING);
     }

@@ -39,6 +39,18 @@ public final class Pins {
     }
   }
 
+  /** Unpins an empty database, which then gets no default pin either. */
+  public void spread(int database) throws IOException {
+    Waits.Condition spread =
+        () -> {
+          admin.get(0).pin(database, OptionalInt.empty());
+          return awaitSettled().filter(slots -> !slots.containsKey(database)).isPresent();
+        };
+    if (!Waits.until(TortureCluster.READY_LIMIT, spread)) {
+      throw new IOException("database " + database + " could not be unpinned");
+    }
+  }
+
   /** Asks one node to pin {@code database} to {@code slot}, or without one to unpin it. */
   public void change(int asked, int database, OptionalInt slot) throws IOException {
     admin.get(asked).pin(database, slot);

@@ -59,6 +59,11 @@ public final class CachesWorkload implements Workload {
   }
 
   @Override
+  public List<Integer> spreadDatabases(int clients) {
+    return List.of(FLUSHED, KEPT, EVICTING);
+  }
+
+  @Override
   public void prepare(Endpoints endpoints) throws IOException {
     FinalReads.require(
         "the limit",

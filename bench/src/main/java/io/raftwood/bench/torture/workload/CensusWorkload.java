@@ -41,6 +41,11 @@ public final class CensusWorkload implements Workload {
   }
 
   @Override
+  public List<Integer> spreadDatabases(int clients) {
+    return IntStream.rangeClosed(1, clients).boxed().toList();
+  }
+
+  @Override
   public void prepare(Endpoints endpoints) throws IOException {
     List<String> names = new Census(CensusKind.FIELDS, CONSTANT).added;
     try (WorkloadClient session = endpoints.session(name(), 98)) {

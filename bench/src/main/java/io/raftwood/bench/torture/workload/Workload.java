@@ -26,6 +26,11 @@ public interface Workload {
     return 5;
   }
 
+  /** The databases that so many {@code clients} want in all groups, without their default pins. */
+  default List<Integer> spreadDatabases(int clients) {
+    return List.of();
+  }
+
   /** A client; {@code number} is unique within the workload. */
   Client client(Endpoints endpoints, int number);
 

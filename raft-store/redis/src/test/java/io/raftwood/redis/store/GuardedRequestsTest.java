@@ -9,6 +9,7 @@ import io.raftwood.cluster.growth.SplitGuard;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.fixtures.InMemoryShards;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
@@ -163,7 +164,13 @@ class GuardedRequestsTest {
 
   private static Survey survey(ClusterMap map, SplitGuard guard) {
     return new Survey(
-        map, Map.of(), Map.of(), Set.of(), guard, new Census(map, List.of(), List.of()));
+        map,
+        Map.of(),
+        Map.of(),
+        Set.of(),
+        guard,
+        new Census(map, List.of(), List.of()),
+        FeatureLevel.NEWEST);
   }
 
   private static boolean isRefused(InMemoryShards shards, String request, boolean divides) {

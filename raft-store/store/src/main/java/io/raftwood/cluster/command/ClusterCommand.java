@@ -71,6 +71,8 @@ public sealed interface ClusterCommand
 
     R setPins(ShardingCommand.SetPins command);
 
+    R setDefaultPins(ShardingCommand.SetDefaultPins command);
+
     R ruleChecked(ShardingCommand.RuleChecked command);
 
     R changeSplit(ShardingCommand.ChangeSplit command);

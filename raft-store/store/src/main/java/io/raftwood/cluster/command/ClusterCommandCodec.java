@@ -38,6 +38,7 @@ import io.raftwood.cluster.command.PlacementCommand.RedeemTableId;
 import io.raftwood.cluster.command.PlacementCommand.SetHealing;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ShardingCommand.RuleChecked;
+import io.raftwood.cluster.command.ShardingCommand.SetDefaultPins;
 import io.raftwood.cluster.command.ShardingCommand.SetRule;
 import io.raftwood.cluster.command.SwitchCommand.AdoptDefaults;
 import io.raftwood.cluster.command.SwitchCommand.SetJson;
@@ -50,6 +51,8 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserChange;
 import io.raftwood.kv.redis.ChannelSet;
 import io.raftwood.kv.redis.DatabaseSet;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.slot.SlotRule;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +78,10 @@ public final class ClusterCommandCodec {
   private static final int CHANGE_SPLIT = 50;
 
   private static final int SET_PINS = 61;
+  private static final int SET_DEFAULT_PINS = 62;
+
+  private static final Layout<Set<Integer>> PINNABLES =
+      f -> Set.copyOf(f.list(all -> all.stream().sorted().toList(), SlotRule.PINNABLE));
 
   private static final Layout<MemberStateChange> MARK =
       f ->
@@ -208,10 +215,15 @@ public final class ClusterCommandCodec {
               f ->
                   new ShardingCommand.SetPins(
                       f.field(ShardingCommand.SetPins::pinned, SlotRule.PINS),
-                      Set.copyOf(
-                          f.list(
-                              command -> command.unpinned().stream().sorted().toList(),
-                              SlotRule.PINNABLE))))
+                      f.field(ShardingCommand.SetPins::unpinned, PINNABLES)))
+          .add(
+              SET_DEFAULT_PINS,
+              SetDefaultPins.class,
+              f ->
+                  new SetDefaultPins(
+                      f.field(SetDefaultPins::pinned, SlotRule.PINS),
+                      f.field(SetDefaultPins::used, PINNABLES),
+                      f.counter(SetDefaultPins::version)))
           .add(
               52,
               RuleChecked.class,
@@ -271,6 +283,13 @@ public final class ClusterCommandCodec {
   /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no command. */
   public static ClusterCommand decode(Bytes bytes) {
     return LAYOUT.decode(bytes);
+  }
+
+  /** The lowest feature level that has the encoded {@code command}. */
+  public static int level(Bytes command) {
+    return command.length() > 1 && command.at(1) == SET_DEFAULT_PINS
+        ? Feature.HTTP_DATABASES.level()
+        : FeatureLevel.FIRST;
   }
 
   private static PutUser user(Fields<PutUser> f, boolean withDatabases) {

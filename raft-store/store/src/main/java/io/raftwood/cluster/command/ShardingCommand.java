@@ -87,6 +87,30 @@ public sealed interface ShardingCommand extends ClusterCommand {
   }
 
   /**
+   * Begins to set or move default pins. It leaves out the databases whose placement was chosen.
+   *
+   * @param used those that have turned out to be in use, and stay spread
+   * @param version that of the rule change that this was planned on; nothing happens at another
+   */
+  record SetDefaultPins(Map<Integer, Integer> pinned, Set<Integer> used, long version)
+      implements ShardingCommand {
+    public SetDefaultPins {
+      pinned = Map.copyOf(pinned);
+      used = Set.copyOf(used);
+    }
+
+    /** For the state {@code planned}. */
+    public SetDefaultPins(Map<Integer, Integer> pinned, Set<Integer> used, Sharding planned) {
+      this(pinned, used, planned.ruleChange().version());
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.setDefaultPins(this);
+    }
+  }
+
+  /**
    * All names were checked for the change of the rule at {@code version}.
    *
    * @param obstacle what forbids the change; empty if nothing does

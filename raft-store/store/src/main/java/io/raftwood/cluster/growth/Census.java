@@ -13,9 +13,10 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * Where the keys of each database are. Methods throw {@link PlanRefusedException}.
+ * Where the keys, tables and trees of each database are. Methods throw {@link
+ * PlanRefusedException}.
  *
- * @param usages only those with keys
+ * @param usages only those with data
  * @param unavailable the groups that have not replied
  */
 public record Census(ClusterMap map, List<DatabaseUsage> usages, List<String> unavailable) {
@@ -45,7 +46,10 @@ public record Census(ClusterMap map, List<DatabaseUsage> usages, List<String> un
         .flatMapToInt(rule -> rule.pinOf(database).stream())
         .filter(slot -> chosen.isEmpty() || chosen.get().slots().contains(slot))
         .findFirst()
-        .orElseGet(() -> freeSlot(chosen.orElseGet(() -> groupFor(database)).slots()));
+        .orElseGet(() ->
+            DefaultPins.freeSlot(
+                chosen.orElseGet(() -> groupFor(database)).slots(),
+                sharding.rule().pins().values()));
   }
 
   private GroupRecord dataGroup(String name) {
@@ -58,12 +62,12 @@ public record Census(ClusterMap map, List<DatabaseUsage> usages, List<String> un
     List<String> holders = of(database).stream().map(DatabaseUsage::group).toList();
     if (holders.size() > 1) {
       throw new PlanRefusedException(
-          "database %d has keys in %d groups, and a pin moves none: export it, flush it, pin it and import it again"
+          "database %d has data in %d groups, and a pin moves none: export it, empty it, pin it and import it again"
               .formatted(database, holders.size()));
     }
     if (!unavailable.isEmpty()) {
       throw new PlanRefusedException(
-          unavailable.get(0) + " is unavailable, and may have keys of database " + database);
+          unavailable.get(0) + " is unavailable, and may have data of database " + database);
     }
     return holders.isEmpty()
         ? Collections.min(
@@ -71,17 +75,6 @@ public record Census(ClusterMap map, List<DatabaseUsage> usages, List<String> un
             Comparator.comparingLong((GroupRecord group) -> pinsIn(group.slots()))
                 .thenComparingLong(this::bytesOf))
         : dataGroup(holders.get(0));
-  }
-
-  /** Always takes the half with fewer pins, so that later splits spread the databases. */
-  private int freeSlot(SlotRange slots) {
-    int middle = (slots.from() + slots.to()) / 2;
-    if (middle == slots.from()) {
-      return middle;
-    }
-    SlotRange lower = new SlotRange(slots.from(), middle);
-    SlotRange upper = new SlotRange(middle, slots.to());
-    return freeSlot(pinsIn(lower) <= pinsIn(upper) ? lower : upper);
   }
 
   private long pinsIn(SlotRange slots) {

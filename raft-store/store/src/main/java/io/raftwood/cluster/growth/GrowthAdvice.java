@@ -24,8 +24,10 @@ public record GrowthAdvice(Survey survey) {
 
   private String remedy(SeenRequest request) {
     if (request.databases().equals(List.of(0))) {
-      return "Database 0 cannot be pinned: move the application to another database, or give such"
-          + " keys a common hash tag ('raftwood admin hash-tags'); then run"
+      return "Database 0 cannot be pinned: move the application to another database ('raftwood"
+          + " export --database 0', 'raftwood import --to-database N', and /db/N/ in the URL of"
+          + " HTTP clients), or give such keys a common hash tag ('raftwood admin hash-tags');"
+          + " then run"
           + " 'raftwood admin guard clear --database 0'";
     }
     int database = request.databases().get(request.databases().size() - 1);
@@ -34,7 +36,7 @@ public record GrowthAdvice(Survey survey) {
       return remedyAcross(request.isPinnable() ? across.get(0) : request);
     }
     if (survey.census().of(database).size() > 1) {
-      return ("Database %d has keys in several groups, and a pin moves none: export it, flush it,"
+      return ("Database %d has data in several groups, and a pin moves none: export it, empty it,"
               + " pin it and import it again")
           .formatted(database);
     }
@@ -70,14 +72,14 @@ public record GrowthAdvice(Survey survey) {
       long bytes = survey.databaseBytes(database);
       if (pins.containsKey(database) && bytes > Math.max(LARGE_BYTES, total / 2)) {
         warnings.add(
-            "database %d has %d %% of the Redis data, and its pin keeps it in one group"
+            "database %d has %d %% of the databases' data, and its pin keeps it in one group"
                 .formatted(database, 100 * bytes / total));
       }
     }
     return warnings;
   }
 
-  private static String joined(List<Integer> databases) {
+  static String joined(List<Integer> databases) {
     return databases.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 }

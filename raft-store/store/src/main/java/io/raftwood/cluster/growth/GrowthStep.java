@@ -9,7 +9,6 @@ import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.placement.PlacementPlanner;
@@ -17,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -107,19 +105,18 @@ public record GrowthStep(Optional<ClusterCommand> command, String text, boolean 
                 survey.census().unavailable().stream()
                     .findFirst()
                     .filter(group ->
-                        plan.applied().brokenAt(cut).stream().anyMatch(SeenRequest::isPinnable))
+                        plan.pinsUnused()
+                            || plan.applied().brokenAt(cut).stream()
+                                .anyMatch(SeenRequest::isPinnable))
                     .map(group -> group + " has not reported its databases"));
-    if (unknown.isPresent() || plan.changes().isEmpty()) {
+    if (unknown.isPresent()) {
       return unknown.map(GrowthStep::blockedBy);
     }
     String again =
         change.pins().isEmpty() || change.obstacle().isEmpty()
             ? ""
             : " (the last change failed: " + change.obstacle() + ")";
-    return Optional.of(
-        taking(
-            new ShardingCommand.SetPins(plan.changes(), Set.of()),
-            String.join("; ", plan.steps()) + again));
+    return plan.command().map(command -> taking(command, String.join("; ", plan.steps()) + again));
   }
 
   private static GrowthStep moving(Survey survey, GrowthPath.Move move) {

@@ -3,26 +3,31 @@ package io.raftwood.cluster.growth;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.Sharding;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The pins that growth sets or moves before its next split. They follow from a survey alone, and
- * once they are set the plan is empty, however the databases' sizes change.
+ * once they are set the plan is empty, however the sizes of the databases in use change.
  */
 public final class PinPlan {
   private final Survey survey;
   private final Map<Integer, Integer> present;
   private final Map<Integer, Integer> pins;
+  private final List<Integer> unused = new ArrayList<>();
 
   /** The plan for the goal in the map of {@code survey}. */
   public PinPlan(Survey survey) {
@@ -46,9 +51,35 @@ public final class PinPlan {
         survey.map().with(sharding.withRule(sharding.rule().withPins(pins, Set.of()))));
   }
 
-  /** A line for each change. */
+  /** The command for the chosen pins among the changes, or else for the default ones. */
+  Optional<ClusterCommand> command() {
+    Sharding sharding = survey.map().sharding();
+    Map<Integer, Integer> chosen = changes();
+    chosen.keySet().removeIf(n -> unused.contains(n) || sharding.hasDefaultPin(n));
+    if (!chosen.isEmpty()) {
+      return Optional.of(new ShardingCommand.SetPins(chosen, Set.of()));
+    }
+    return Optional.of(changes())
+        .filter(defaults -> !defaults.isEmpty())
+        .map(defaults -> new ShardingCommand.SetDefaultPins(defaults, Set.of(), sharding));
+  }
+
+  /** Whether it takes databases for unused, which only a complete census can tell. */
+  boolean pinsUnused() {
+    return !unused.isEmpty();
+  }
+
+  /** A line for each change, but one for all new default pins. */
   public List<String> steps() {
-    return changes().keySet().stream().map(this::text).toList();
+    List<String> steps = new ArrayList<>();
+    changes().keySet().stream()
+        .filter(n -> !unused.contains(n))
+        .map(this::text)
+        .forEach(steps::add);
+    if (pinsUnused()) {
+      steps.add("pin the unused databases by default: " + GrowthAdvice.joined(unused));
+    }
+    return steps;
   }
 
   private String text(int database) {
@@ -78,10 +109,27 @@ public final class PinPlan {
       survey.map().dataGroups().stream()
           .filter(group -> survey.hasAllKeys(group, database))
           .flatMap(group -> parts(goal, group).stream())
-          .min(byLoad())
+          .min(byLoad(this::isInUse))
           .ifPresent(part -> pins.put(database, freeSlot(part)));
     }
-    survey.map().dataGroups().forEach(group -> level(parts(goal, group)));
+    for (GroupRecord group : survey.map().dataGroups()) {
+      List<SlotRange> parts = parts(goal, group);
+      // Databases in use are spread first: empty ones must not make a group look as if it had load.
+      level(parts, this::isInUse, this::isInUse);
+      level(parts, database -> !isInUse(database), database -> true);
+    }
+    if (goal.targets().size() > 1) {
+      DefaultPins.dueAtSplit(survey).stream()
+          .filter(n -> !pins.containsKey(n))
+          .forEach(unused::add);
+      DefaultPins.place(
+          unused, goal.targets().stream().map(GrowthGoal.Target::slots).toList(), pins);
+    }
+  }
+
+  private boolean isInUse(int database) {
+    return !survey.census().of(database).isEmpty()
+        || allSeen().anyMatch(seen -> seen.databases().contains(database));
   }
 
   /**
@@ -102,22 +150,23 @@ public final class PinPlan {
   }
 
   /**
-   * Moves pins between the future parts of one group, until their numbers differ by one at most.
+   * Moves the pins of {@code moving} databases between the future parts of one group, until the
+   * numbers of {@code counted} ones differ by one at most.
    */
-  private void level(List<SlotRange> parts) {
+  private void level(List<SlotRange> parts, Predicate<Integer> moving, Predicate<Integer> counted) {
     List<Integer> movable = new ArrayList<>();
-    parts.forEach(part -> pinnedIn(part).filter(this::isMovable).forEach(movable::add));
+    parts.forEach(part -> pinnedIn(part, moving).filter(this::isMovable).forEach(movable::add));
     movable.sort(Comparator.comparingLong(survey::databaseBytes).reversed());
     for (boolean moved = true; moved; ) {
       moved = false;
       for (int database : movable) {
-        SlotRange to = Collections.min(parts, byLoad());
+        SlotRange to = Collections.min(parts, byLoad(counted));
         long sharing =
             parts.stream()
                 .filter(part -> part.contains(pins.get(database)))
-                .flatMap(this::pinnedIn)
+                .flatMap(part -> pinnedIn(part, counted))
                 .count();
-        if (sharing > pinnedIn(to).count() + 1) {
+        if (sharing > pinnedIn(to, counted).count() + 1) {
           pins.put(database, freeSlot(to));
           moved = true;
         }
@@ -142,13 +191,13 @@ public final class PinPlan {
   }
 
   /** The number of databases comes first: a busy queue is nearly empty. */
-  private Comparator<SlotRange> byLoad() {
-    return Comparator.<SlotRange>comparingLong(part -> pinnedIn(part).count())
-        .thenComparingLong(part -> pinnedIn(part).mapToLong(survey::databaseBytes).sum());
+  private Comparator<SlotRange> byLoad(Predicate<Integer> counted) {
+    return Comparator.<SlotRange>comparingLong(part -> pinnedIn(part, counted).count())
+        .thenComparingLong(part -> pinnedIn(part, counted).mapToLong(survey::databaseBytes).sum());
   }
 
-  private Stream<Integer> pinnedIn(SlotRange part) {
-    return pins.keySet().stream().filter(database -> part.contains(pins.get(database)));
+  private Stream<Integer> pinnedIn(SlotRange part, Predicate<Integer> among) {
+    return pins.keySet().stream().filter(n -> part.contains(pins.get(n)) && among.test(n));
   }
 
   private static List<SlotRange> parts(GrowthGoal goal, GroupRecord group) {

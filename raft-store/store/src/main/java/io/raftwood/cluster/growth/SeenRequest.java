@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /**
  * Atomic requests of one command that the split guard has seen.
  *
- * @param databases those that each request used, ascending; HTTP requests use database 0
+ * @param databases those that each request used, ascending
  */
 public record SeenRequest(String command, List<Integer> databases, long count) {
   private static final int NAMED_MAX = 8;

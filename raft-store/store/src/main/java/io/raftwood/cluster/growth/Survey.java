@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param leaders nodes by group
  * @param placed the groups whose configuration is as the map wants it
  * @param census empty unless there are pins, or splits are planned
+ * @param level the cluster's feature level
  */
 public record Survey(
     ClusterMap map,
@@ -29,7 +30,8 @@ public record Survey(
     Map<String, String> leaders,
     Set<String> placed,
     SplitGuard guard,
-    Census census) {
+    Census census,
+    int level) {
   private static final String REMEDY =
       ". Stop sending them and run 'raftwood admin guard clear', or use --force";
 
@@ -38,7 +40,7 @@ public record Survey(
 
   /** A copy of these observations with another map. */
   public Survey on(ClusterMap other) {
-    return new Survey(other, nodes, leaders, placed, guard, census);
+    return new Survey(other, nodes, leaders, placed, guard, census, level);
   }
 
   /** The replicas of {@code group}, by node. */
@@ -94,7 +96,7 @@ public record Survey(
     return census.of(database).stream().mapToLong(DatabaseUsage::bytes).sum();
   }
 
-  /** Whether it is known that no other group has a key of {@code database}. */
+  /** Whether it is known that no other group has data of {@code database}. */
   boolean hasAllKeys(GroupRecord group, int database) {
     return Stream.concat(
             census.of(database).stream().map(DatabaseUsage::group), census.unavailable().stream())

@@ -188,7 +188,12 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
 
   @Override
   public ClusterResult setPins(ShardingCommand.SetPins command) {
-    return onMap(map -> new RuleDecisions(state, map).pin(command));
+    return onMap(map -> new RuleDecisions(state, map).pin(command, level));
+  }
+
+  @Override
+  public ClusterResult setDefaultPins(ShardingCommand.SetDefaultPins command) {
+    return onMap(map -> new RuleDecisions(state, map).pinByDefault(command));
   }
 
   @Override

@@ -71,6 +71,11 @@ public final class ClusterMachine implements Machine {
   }
 
   @Override
+  public int commandLevel(Bytes command) {
+    return ClusterCommandCodec.level(command);
+  }
+
+  @Override
   public Bytes apply(ApplyContext context, Bytes command) {
     ClusterCommand decoded;
     try {

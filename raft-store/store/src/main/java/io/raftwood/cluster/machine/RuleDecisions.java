@@ -1,12 +1,17 @@
 package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.PinChoices;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.RuleChange.Stage;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
+import io.raftwood.level.Feature;
 import io.raftwood.slot.SlotRule;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Applies the steps of a slot rule change to the map. Apply thread only; deterministic. */
@@ -19,22 +24,39 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
     }
     return !chosen && command.rule().equals(now.rule())
         ? step(now.rule(), Stage.IDLE, "")
-        : begin(rule -> rule.withHashTags(command.rule().hashTags()));
+        : begin(now, rule -> rule.withHashTags(command.rule().hashTags()));
   }
 
-  ClusterResult pin(ShardingCommand.SetPins command) {
-    return begin(command::appliedTo);
-  }
-
-  private ClusterResult begin(UnaryOperator<SlotRule> change) {
+  ClusterResult pin(ShardingCommand.SetPins command, int level) {
     Sharding now = map.sharding();
+    PinChoices choices =
+        now.choices().withChosen(command.pinned().keySet()).withChosen(command.unpinned());
+    return begin(
+        Feature.HTTP_DATABASES.isEnabledAt(level) ? now.with(choices) : now, command::appliedTo);
+  }
+
+  ClusterResult pinByDefault(ShardingCommand.SetDefaultPins command) {
+    Sharding now = map.sharding();
+    if (now.ruleChange().version() != command.version()) {
+      return new ClusterResult.EpochMismatch(map.epoch());
+    }
+    Map<Integer, Integer> pinned = new TreeMap<>(command.pinned());
+    pinned.keySet().removeIf(database -> !now.isOpen(database));
+    PinChoices choices = now.choices().withDefaults(pinned.keySet()).withChosen(command.used());
+    return begin(now.with(choices), rule -> rule.withPins(pinned, Set.of()));
+  }
+
+  /** {@code now} is the map's sharding, with the choices that the command brings. */
+  private ClusterResult begin(Sharding now, UnaryOperator<SlotRule> change) {
     if (change.apply(now.wantedRule()).equals(now.wantedRule())) {
-      return new ClusterResult.Accepted(map.epoch(), false);
+      return now.equals(map.sharding())
+          ? new ClusterResult.Accepted(map.epoch(), false)
+          : store(now);
     }
     SlotRule wanted = change.apply(now.rule());
     if (now.ruleChange().isInProgress()) {
       return wanted.equals(now.rule())
-          ? step(wanted, Stage.IDLE, "the change was cancelled")
+          ? store(now.withRule(wanted, Stage.IDLE, "the change was cancelled"))
           : new ClusterResult.InvalidPlacement(now.ruleChange().activity());
     }
     if (now.pending().isPresent()) {

@@ -19,6 +19,7 @@ import io.raftwood.storage.StorageView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,9 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
 
   /** The one obstacle that goes away by itself. */
   public static final String TRIMMING = "it is still trimming after a split";
+
+  private static final String MOVES = " would belong to another group";
+  private static final Pattern MOVING_NAME = Pattern.compile("' of database (\\d+)" + MOVES + "$");
 
   private static final int PAGE_BYTES = 1 << 20;
   private static final int ROW_OVERHEAD = 64;
@@ -73,6 +77,15 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
    */
   public static RuleCheck forTags(SlotRule rule, Bytes from) {
     return new RuleCheck(new SlotRange(0, 0), rule.withHashTags(true), from);
+  }
+
+  /** The database of the name that {@code obstacle} is about, unless that is database 0. */
+  public static Optional<Integer> databaseOf(String obstacle) {
+    return MOVING_NAME
+        .matcher(obstacle)
+        .results()
+        .map(found -> Integer.valueOf(found.group(1)))
+        .findAny();
   }
 
   boolean isForTags() {
@@ -187,6 +200,6 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
   private String describe(String found, int database) {
     return found
         + (database == 0 ? "" : " of database " + database)
-        + (isForTags() ? " has one" : " would belong to another group");
+        + (isForTags() ? " has one" : MOVES);
   }
 }

@@ -119,8 +119,10 @@ public final class ControlLoops {
   /** A change of the rule does not wait for a tick, since requests wait for it. */
   private void followRule() {
     rules.expect();
+    defaults.expect();
     try {
       host.ticker().execute(onceServed(rules::tick));
+      host.ticker().execute(onceServed(defaults::tick));
     } catch (RejectedExecutionException e) {
       // The node is stopping.
     }

@@ -13,6 +13,14 @@ public interface MetaLevel {
    */
   boolean hasJustFounded();
 
+  /**
+   * Whether the cluster that this node has just founded has the newest level, or gets it as soon as
+   * all its founders respond. That is not so if one of them runs an earlier release.
+   */
+  default boolean beginsAtNewest() {
+    return level() >= FeatureLevel.NEWEST;
+  }
+
   /** Whether the meta group has been raised to a level that is served, as far as is known here. */
   default boolean isServed() {
     return level() >= FeatureLevel.OLDEST_SERVED;

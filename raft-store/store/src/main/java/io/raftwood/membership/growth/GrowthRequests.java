@@ -10,8 +10,10 @@ import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand.ChangeGrowth;
+import io.raftwood.cluster.command.ShardingCommand.SetDefaultPins;
 import io.raftwood.cluster.command.SplitStep;
 import io.raftwood.cluster.growth.Census;
+import io.raftwood.cluster.growth.DefaultPins;
 import io.raftwood.cluster.growth.GrowthAdvice;
 import io.raftwood.cluster.growth.GrowthPath;
 import io.raftwood.cluster.growth.GrowthPlanner;
@@ -27,8 +29,10 @@ import io.raftwood.slot.CutCounts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -154,7 +158,7 @@ public record GrowthRequests(
 
   @Override
   public CompletableFuture<Survey> split(String group, int cut, boolean force, Deadline deadline) {
-    return make(map -> planSplit(map, group, cut, force), deadline, REPETITIONS_MAX);
+    return make(map -> planSplit(map, group, cut, force, deadline), deadline, REPETITIONS_MAX);
   }
 
   @Override
@@ -227,7 +231,7 @@ public record GrowthRequests(
   }
 
   private CompletableFuture<Planned> planSplit(
-      ClusterMap map, String group, int cut, boolean force) {
+      ClusterMap map, String group, int cut, boolean force, Deadline deadline) {
     Sharding sharding = map.sharding();
     if (Stream.concat(sharding.splits().stream(), sharding.pending().stream())
         .anyMatch(split -> split.parent().equals(group) && split.cut() == cut)) {
@@ -257,7 +261,23 @@ public record GrowthRequests(
           return new Planned(
               survey, ChangeGrowth.of(map, Optional.empty()).with(new SplitStep.Begin(group, cut)));
         })
-        .thenCompose(planned -> unlessHistory(Optional.of(SPLIT)).thenApply(allowed -> planned));
+        .thenCompose(planned ->
+            unlessHistory(Optional.of(SPLIT))
+                .thenCompose(allowed -> pinUnused(planned.survey(), deadline))
+                .thenApply(pinned -> planned));
+  }
+
+  /** New pins outdate the plan of the split, which is then made again. */
+  private CompletableFuture<?> pinUnused(Survey survey, Deadline deadline) {
+    Map<Integer, Integer> pins = DefaultPins.ofSingleSplit(survey);
+    if (pins.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (!survey.census().unavailable().isEmpty()) {
+      throw new GroupUnavailableException(
+          survey.census().unavailable().getFirst() + " has not reported its databases");
+    }
+    return meta.propose(new SetDefaultPins(pins, Set.of(), survey.map().sharding()), deadline);
   }
 
   private CompletableFuture<Planned> planCancel(ClusterMap map) {

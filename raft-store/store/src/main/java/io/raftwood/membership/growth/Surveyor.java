@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -31,13 +32,15 @@ import java.util.function.Supplier;
  * sends nothing. Thread-safe; nothing blocks.
  *
  * @param executor where surveys complete: planning is too much work for a network thread
+ * @param level the cluster's feature level
  */
 public record Surveyor(
     GroupObserver groups,
     PeerTransport transport,
     GuardClient guard,
     CensusTaker censuses,
-    Executor executor) {
+    Executor executor,
+    IntSupplier level) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Its format has a list, which is always empty. */
@@ -130,6 +133,6 @@ public record Surveyor(
         placed.add(group.name());
       }
     }
-    return new Survey(map, nodes, leaders, placed, seen, census);
+    return new Survey(map, nodes, leaders, placed, seen, census, level.getAsInt());
   }
 }

@@ -45,6 +45,18 @@ public final class MemberLevels {
             .toArray(CompletableFuture<?>[]::new));
   }
 
+  /** Asks all members of {@code map} for their levels. */
+  public void refresh(ClusterMap map) {
+    var unused = ask(map, FeatureLevel.OLDEST_SERVED);
+  }
+
+  /** Whether a member of {@code map} has said that it has not noted the newest level. */
+  public boolean anyLacksNewest(ClusterMap map) {
+    return map.nodes().stream()
+        .flatMap(node -> reply(node).stream())
+        .anyMatch(said -> said.noted() < FeatureLevel.NEWEST);
+  }
+
   /** Has {@code node} note {@code level}; what came of it shows in the other methods. */
   CompletableFuture<Optional<LevelResponse>> ask(String clusterId, NodeRecord node, int level) {
     Bytes question = new LevelRequest(clusterId, level).encode();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -25,6 +26,7 @@ public final class ClusterDirectory {
   private final List<Consumer<ClusterMap>> listeners = new CopyOnWriteArrayList<>();
   private final Crossings crossings = new Crossings(this::rule);
   private volatile boolean ruleExpected;
+  private volatile Map<Integer, Integer> expectedPins = Map.of();
   private volatile Index index = new Index(Optional.empty(), 0);
 
   /** The map; empty before one was offered. */
@@ -76,23 +78,26 @@ public final class ClusterDirectory {
    */
   public Optional<GroupRecord> groupOf(RoutingKey key) {
     boolean expected = ruleExpected;
+    Map<Integer, Integer> pins = expectedPins;
     Index now = index;
     GroupRecord group = now.bySlot[key.placement(now.rule)];
-    return (expected || now.fenced)
-            && !Objects.equals(group, now.bySlot[key.placement(now.next(expected))])
-        ? Optional.empty()
-        : Optional.ofNullable(group);
+    boolean moves =
+        ((expected || now.fenced) && !now.places(key, now.next(expected), group))
+            || (!pins.isEmpty() && !now.places(key, now.rule.withPins(pins, Set.of()), group));
+    return moves ? Optional.empty() : Optional.ofNullable(group);
   }
 
   /** Whether keys whose group depends on the slot rule cannot be routed at present. */
   public boolean isRuleChanging() {
-    return ruleExpected || index.fenced;
+    return ruleExpected || !expectedPins.isEmpty() || index.fenced;
   }
 
   /** The rule that is about to hold; unless {@link #isRuleChanging}, the present one. */
   public SlotRule nextRule() {
     boolean expected = ruleExpected;
-    return index.next(expected);
+    Map<Integer, Integer> pins = expectedPins;
+    SlotRule next = index.next(expected);
+    return pins.isEmpty() ? next : next.withPins(pins, Set.of());
   }
 
   /** See {@link #expectRule}. */
@@ -103,6 +108,11 @@ public final class ClusterDirectory {
   /** Says whether this node is about to learn the cluster's rule. */
   public void expectRule(boolean expected) {
     ruleExpected = expected;
+  }
+
+  /** Says which pins a new cluster is about to get. */
+  public void expectPins(Map<Integer, Integer> pins) {
+    expectedPins = pins;
   }
 
   /** What places names in slots; of no meaning before a map was offered. */
@@ -192,6 +202,10 @@ public final class ClusterDirectory {
 
     SlotRule next(boolean expected) {
       return expected && !fenced ? rule.withHashTags(!rule.hashTags()) : next;
+    }
+
+    boolean places(RoutingKey key, SlotRule under, GroupRecord group) {
+      return Objects.equals(group, bySlot[key.placement(under)]);
     }
 
     private void own(GroupRecord group) {

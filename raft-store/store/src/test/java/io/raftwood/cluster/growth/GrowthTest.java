@@ -10,6 +10,8 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.GrowthGoal.Target;
+import io.raftwood.cluster.PinChoices;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
@@ -23,6 +25,8 @@ import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -61,6 +65,7 @@ class GrowthTest {
   private final List<DatabaseUsage> usages = new ArrayList<>();
   private final List<String> silent = new ArrayList<>();
   private Optional<String> guardFailure = Optional.empty();
+  private int level = FeatureLevel.NEWEST;
   private final Random random = new Random(55);
 
   @Test
@@ -217,7 +222,10 @@ class GrowthTest {
     GrowthGoal goal = aimAt(4, false);
 
     PinPlan pins = new PinPlan(survey());
-    assertThat(pins.steps()).hasSize(5).contains("pin database 5 to slot 769, for brpop");
+    assertThat(pins.steps())
+        .hasSize(6)
+        .contains("pin database 5 to slot 769, for brpop")
+        .endsWith("pin the unused databases by default: 7, 8, 9, 10, 11, 12, 13, 14, 15");
     assertThat(pins.applied().bytes(goal.targets().get(0)) / MIB).isEqualTo(700 + 321 / 4);
     assertThat(String.join("\n", new GrowthAdvice(pins.applied()).warnings()))
         .contains("not 35 days", "reloading them: 6", "database 3 has 87 %");
@@ -245,6 +253,7 @@ class GrowthTest {
     see("mset", 1, 1024, 0);
     aimAt(2, false);
     assertBlocked("mset (1). Database 0 cannot be pinned: move the application");
+    assertBlocked("export --database 0', 'raftwood import --to-database N', and /db/N/");
 
     GrowthGoal forced = aimAt(2, true);
     guardFailure = Optional.of("incomplete");
@@ -288,12 +297,12 @@ class GrowthTest {
   @Test
   void afterASplitADatabaseIsPinnedOnlyWhereAllItsKeysAre() {
     form(4);
+    store(1, "data-0", 1);
     run(aimAt(2, false));
     see("evalsha", 1, 1024, 1);
-    store(1, "data-0", 1);
     store(1, "data-1", 1);
     GrowthGoal goal = aimAt(4, false);
-    assertBlocked("Database 1 has keys in several groups");
+    assertBlocked("Database 1 has data in several groups");
 
     usages.remove(0);
     silent.add("data-0");
@@ -301,6 +310,61 @@ class GrowthTest {
     silent.clear();
     run(goal);
     assertThat(pinsByGroup()).hasToString("[[], [], [1], []]");
+  }
+
+  @Test
+  void theFirstSplitPinsTheUnusedDatabasesInTurnOnceAllAreKnown() {
+    form(4);
+    store(4, "data-0", 1);
+    see("move", 1, 2, 5, 6);
+    apply(new ShardingCommand.SetPins(Map.of(), Set.of(7)));
+    silent.add("data-0");
+    GrowthGoal goal = aimAt(3, false);
+    assertBlocked("data-0 has not reported its databases");
+    silent.clear();
+    run(goal);
+
+    assertThat(pinsByGroup(true)).hasToString("[[1, 8, 11, 14], [2, 9, 12, 15], [3, 10, 13]]");
+    assertThat(pinsByGroup()).hasToString("[[], [], []]");
+  }
+
+  @Test
+  void laterGrowthSpreadsDefaultPinsInUseFirstAndAddsNone() {
+    form(4);
+    run(aimAt(2, false));
+    apply(new ShardingCommand.SetPins(Map.of(), Set.of(15)));
+    apply(new ShardingCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
+    apply(new ShardingCommand.RuleChecked(map().sharding().ruleChange().version(), ""));
+    assertThat(survey().pinnedIn(new SlotRange(0, 256))).contains(1, 5);
+    store(1, "data-0", 1);
+    store(5, "data-0", 1);
+    run(aimAt(4, false));
+
+    assertThat(pinsByGroup(true)).map(List::size).containsExactlyInAnyOrder(3, 3, 4, 4);
+    assertThat(pinsByGroup(true)).noneMatch(pins -> pins.containsAll(List.of(1, 5)));
+    assertThat(map().sharding().rule().pinOf(15)).isEmpty();
+  }
+
+  @Test
+  void aClusterThatHasSplitAtAnEarlierLevelGetsNoDefaultPins() {
+    form(4);
+    level = Feature.HTTP_DATABASES.level() - 1;
+    run(aimAt(2, false));
+    level = FeatureLevel.NEWEST;
+    run(aimAt(4, false));
+
+    assertThat(map().sharding().rule().pins()).isEmpty();
+    assertThat(map().sharding().choices()).isEqualTo(PinChoices.NONE);
+  }
+
+  @Test
+  void aSingleSplitSpreadsDefaultPinsOverAllSlots() {
+    form(4);
+    store(2, "data-0", 1);
+
+    assertThat(DefaultPins.ofSingleSplit(survey()))
+        .hasSize(14)
+        .containsAllEntriesOf(Map.of(1, 0, 3, 512, 4, 256, 5, 768));
   }
 
   /** A request that the cuts from {@code from} to before {@code to} would break. */
@@ -324,7 +388,15 @@ class GrowthTest {
   }
 
   private List<List<Integer>> pinsByGroup() {
-    return map().dataGroups().stream().map(group -> survey().pinnedIn(group.slots())).toList();
+    return pinsByGroup(false);
+  }
+
+  private List<List<Integer>> pinsByGroup(boolean byDefault) {
+    Sharding sharding = map().sharding();
+    return map().dataGroups().stream()
+        .map(group -> survey().pinnedIn(group.slots()))
+        .map(pinned -> pinned.stream().filter(n -> sharding.hasDefaultPin(n) == byDefault).toList())
+        .toList();
   }
 
   private ClusterResult place(String... voters) {
@@ -409,7 +481,8 @@ class GrowthTest {
         leaders,
         placed,
         new SplitGuard(seen, Duration.ZERO, guardFailure),
-        new Census(map, usages, silent));
+        new Census(map, usages, silent),
+        level);
   }
 
   private List<NodeUsage.Replica> replicas(ClusterMap map, String node) {

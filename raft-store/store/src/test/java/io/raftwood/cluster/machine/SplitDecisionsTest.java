@@ -181,6 +181,13 @@ class SplitDecisionsTest {
     assertThat(map().sharding().rule().pins()).isEqualTo(Map.of(1, 0, 2, 512, 3, 256, 4, 768));
   }
 
+  @Test
+  void anEarlierLevelStoresNoChoices() {
+    assertThat(apply(new ShardingCommand.SetPins(Map.of(), Set.of(3))))
+        .isEqualTo(new ClusterResult.Accepted(1, false));
+    assertThat(map().sharding()).isEqualTo(Sharding.INITIAL);
+  }
+
   private void passChecks() {
     while (map().sharding().ruleChange().isInProgress()) {
       apply(new ShardingCommand.RuleChecked(map().sharding().ruleChange().version(), ""));

@@ -84,7 +84,8 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
         this,
         new GuardClient(process.directory.crossings(), this, world::nanos),
         new CensusTaker(process.directory, this, Runnable::run),
-        Runnable::run);
+        Runnable::run,
+        this::level);
   }
 
   @Override

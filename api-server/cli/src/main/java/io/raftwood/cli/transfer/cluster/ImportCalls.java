@@ -38,6 +38,7 @@ public final class ImportCalls {
 
   private final CommandSession session;
 
+  private final PinNotice pins;
   private final boolean redisAlone;
   private final Consumer<ImportItem> unstored;
 
@@ -68,6 +69,7 @@ public final class ImportCalls {
   ImportCalls(CommandSession session, boolean redisAlone, Consumer<ImportItem> unstored) {
 
     this.session = session;
+    this.pins = new PinNotice(session);
 
     this.redisAlone = redisAlone;
     this.unstored = unstored;
@@ -114,6 +116,7 @@ public final class ImportCalls {
   }
 
   private ImportResponse send(String rule, List<Item> items) {
+    items.forEach(item -> pins.before(DatabaseItem.decode(item.encoded()).database()));
     ApiRequest request =
         ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
             // A second copy of a large request would only add to the load of a slow cluster.

@@ -12,6 +12,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.DatabaseItem;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.EntryCodec;
@@ -78,6 +79,11 @@ public final class RestoreHandler {
     long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     SlotRule rule = new SlotRule(AdminParameters.flag(call, "hash-tags"), pins(call));
+    DatabaseSet unused =
+        AdminParameters.optional(call, "unused")
+            .map(DatabaseSet::parse)
+            .orElse(Optional.of(DatabaseSet.NONE))
+            .orElseThrow(() -> new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "unused"));
     // The rule changes only once the cluster has proved empty.
     call.respondFrom(
         reads,
@@ -86,7 +92,7 @@ public final class RestoreHandler {
                 .begin(id, revision, clock, options(call))
                 .thenCompose(begun ->
                     begun.status() == RestoreResult.Status.DONE
-                        ? adopt(rule, id, call)
+                        ? adopt(rule, unused, id, call)
                         : CompletableFuture.completedFuture(reply(begun))));
   }
 
@@ -108,9 +114,10 @@ public final class RestoreHandler {
   /**
    * A rejection ends the restore: a split that blocks the rule change would wait for it forever.
    */
-  private CompletableFuture<Reply> adopt(SlotRule rule, Bytes id, ApiExchange call) {
+  private CompletableFuture<Reply> adopt(
+      SlotRule rule, DatabaseSet unused, Bytes id, ApiExchange call) {
     return admin
-        .setSlotRule(rule, call.deadline())
+        .setSlotRule(rule, unused, call.deadline())
         .thenCompose(refusal ->
             refusal.isPresent()
                 ? restores

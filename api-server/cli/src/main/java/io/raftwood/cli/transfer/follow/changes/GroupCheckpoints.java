@@ -20,8 +20,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -53,17 +53,17 @@ public final class GroupCheckpoints {
     state.putIfAbsent(OFFSETS, new JSONObject());
     offsets = state.getJSONObject(OFFSETS);
     // A node's map may be older than the one that was seen before.
-    SortedSet<Integer> groups =
+    NavigableSet<Integer> known =
         new TreeSet<>(offsets.keySet().stream().map(Integer::valueOf).toList());
+    NavigableSet<Integer> groups = new TreeSet<>(known);
     ClusterSummary.ask(cluster.session())
         .groups()
         .forEach(group -> groups.add(group.slots().from()));
     rule = groups.size() == 1 ? SlotRule.WHOLE_NAME : cluster.rule(scope.databases().values());
-    String placement = SlotRule.LAYOUT.encode(rule).toHex();
-    if (offsets.size() > 1 && !placement.equals(state.getString(RULE))) {
+    if (offsets.size() > 1 && !placesAlike(rule, state.getString(RULE), known)) {
       throw mustStartOver("hash tags or pins have changed");
     }
-    state.put(RULE, placement);
+    state.put(RULE, SlotRule.LAYOUT.encode(rule).toHex());
     long previous = 0;
     for (int group : groups) {
       keys.put(group, keyIn(group));
@@ -74,6 +74,16 @@ public final class GroupCheckpoints {
       }
       previous = note(group, cluster.ask(0, "get", keys.get(group)));
     }
+  }
+
+  /** Growth moves pins within a group before it splits that, which changes no key's checkpoint. */
+  private static boolean placesAlike(SlotRule now, String noted, NavigableSet<Integer> groups) {
+    SlotRule before = SlotRule.LAYOUT.decode(Bytes.fromHex(noted));
+    return now.hashTags() == before.hashTags()
+        && now.pins().keySet().equals(before.pins().keySet())
+        && now.pins().keySet().stream()
+            .allMatch(
+                n -> groups.floor(now.pins().get(n)).equals(groups.floor(before.pins().get(n))));
   }
 
   private static Bytes script() {
