@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Splits data groups and spreads them over all nodes by size, while the cluster serves.",
-      "First it pins the databases whose requests a split would break, and before the first split the unused ones, so that each stays whole in one group.",
+      "First it pins the databases whose requests a split would break, so that each stays whole in one group.",
+      "Before a cluster's first split it pins the unused databases too.",
       "The cluster carries out the plan by itself; repeat the command to see what is left. A split cannot be undone."
     },
     footerHeading = "%nExamples:%n",

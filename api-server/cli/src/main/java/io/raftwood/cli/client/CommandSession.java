@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -27,6 +29,7 @@ public final class CommandSession {
   private final Results results;
   private final PrintWriter err;
   private final DataFailover policy;
+  private final Set<Object> topics = ConcurrentHashMap.newKeySet();
   private boolean warned;
 
   /** Connects as {@code options} specify; warnings go to {@code err}. */
@@ -134,5 +137,10 @@ public final class CommandSession {
   /** Flushes the output. */
   public void end() {
     results.flush();
+  }
+
+  /** Whether {@code topic} comes up for the first time, for what is to be said only once. */
+  public boolean isFirst(Object topic) {
+    return topics.add(topic);
   }
 }

@@ -211,6 +211,7 @@ class HashTagsTest {
 
   @Test
   void unusedDatabasesBeginPinnedAndAnImportSaysSo() throws IOException {
+    redis.ask("DEL", "{zz}1");
     for (int database : List.of(1, 2)) {
       try (RespClient app = inDatabase(database)) {
         assertThat(app.ask("MSET", "a", "1", "zz", "1", "{zz}1", "1")).isEqualTo("+OK\r\n");

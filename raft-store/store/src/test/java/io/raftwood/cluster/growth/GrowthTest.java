@@ -193,7 +193,7 @@ class GrowthTest {
   void aGoalKeepsOtherMovesOutUntilItIsCancelled() {
     form(6);
     apply(ChangeGrowth.of(map(), Optional.of(plan())));
-    ClusterCommand late = GrowthStep.next(survey()).flatMap(GrowthStep::command).orElseThrow();
+    ClusterCommand late = stepAfterDefaultPins().command().orElseThrow();
     assertThat(place("n1", "n2", "n4"))
         .isEqualTo(new ClusterResult.InvalidPlacement(PlacementRules.GROWING));
 
@@ -250,6 +250,7 @@ class GrowthTest {
   @Test
   void databaseZeroIsRefusedAndForceStillPinsTheOthers() {
     form(4);
+    store(7, "data-0", 1);
     see("mset", 1, 1024, 0);
     aimAt(2, false);
     assertBlocked("mset (1). Database 0 cannot be pinned: move the application");
@@ -405,8 +406,16 @@ class GrowthTest {
             List.of(), List.of(new GroupPreference("data-0", List.of(voters))), 0));
   }
 
+  private GrowthStep stepAfterDefaultPins() {
+    GrowthStep.next(survey())
+        .flatMap(GrowthStep::command)
+        .filter(ShardingCommand.SetDefaultPins.class::isInstance)
+        .ifPresent(this::apply);
+    return GrowthStep.next(survey()).orElseThrow();
+  }
+
   private void assertBlocked(String why) {
-    GrowthStep step = GrowthStep.next(survey()).orElseThrow();
+    GrowthStep step = stepAfterDefaultPins();
     assertThat(step.blocked()).isTrue();
     assertThat(step.text()).contains(why);
   }
@@ -520,7 +529,7 @@ class GrowthTest {
   private ClusterResult apply(ClusterCommand command) {
     OverlayBatch batch = new OverlayBatch(store);
     Bytes result =
-        machine.apply(new ApplyContext(batch, 1, 0), ClusterCommandCodec.encode(command));
+        machine.apply(new ApplyContext(batch, 1, 0, level), ClusterCommandCodec.encode(command));
     store.commit(batch);
     return ClusterResultCodec.decode(result);
   }

@@ -38,7 +38,6 @@ public final class ImportCalls {
 
   private final CommandSession session;
 
-  private final PinNotice pins;
   private final boolean redisAlone;
   private final Consumer<ImportItem> unstored;
 
@@ -69,7 +68,6 @@ public final class ImportCalls {
   ImportCalls(CommandSession session, boolean redisAlone, Consumer<ImportItem> unstored) {
 
     this.session = session;
-    this.pins = new PinNotice(session);
 
     this.redisAlone = redisAlone;
     this.unstored = unstored;
@@ -116,7 +114,8 @@ public final class ImportCalls {
   }
 
   private ImportResponse send(String rule, List<Item> items) {
-    items.forEach(item -> pins.before(DatabaseItem.decode(item.encoded()).database()));
+    items.forEach(
+        item -> new PinNotice(session, DatabaseItem.decode(item.encoded()).database()).give());
     ApiRequest request =
         ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
             // A second copy of a large request would only add to the load of a slow cluster.

@@ -3,21 +3,12 @@ package io.raftwood.cli.transfer.cluster;
 import io.raftwood.cli.backup.DatabaseLimits;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.server.response.DatabasesResponse.Database;
-import java.util.HashSet;
-import java.util.Set;
 
-/** Says that an import will fill a single group, before it writes a database. Not thread-safe. */
-public final class PinNotice {
-  private final CommandSession session;
-  private final Set<Integer> known = new HashSet<>();
-
-  public PinNotice(CommandSession session) {
-    this.session = session;
-  }
-
-  /** Warns if {@code database} is pinned to one of several groups; once for each database. */
-  public void before(int database) {
-    if (database != 0 && known.add(database)) {
+/** Says that an import will fill a single group, before it writes {@code database}. */
+public record PinNotice(CommandSession session, int database) {
+  /** Warns if the database is pinned to one of several groups; once in a session. */
+  public void give() {
+    if (database != 0 && session.isFirst(this)) {
       new DatabaseLimits(session)
           .listing().databases().stream()
               .filter(one -> one.database() == database && one.pinned() && hasSeveralGroups())
@@ -32,12 +23,10 @@ public final class PinNotice {
   private void warn(Database pinned) {
     String advice =
         ". To spread it, run 'raftwood admin databases unpin %d' while it is empty"
-            .formatted(pinned.database());
+            .formatted(database);
     session.warn(
         "raftwood: database %d is pinned, so its import will fill one group, %s%s"
             .formatted(
-                pinned.database(),
-                pinned.group().orElseThrow(),
-                pinned.groups().isEmpty() ? advice : ""));
+                database, pinned.group().orElseThrow(), pinned.groups().isEmpty() ? advice : ""));
   }
 }

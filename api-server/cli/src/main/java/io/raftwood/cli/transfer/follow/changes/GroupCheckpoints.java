@@ -77,7 +77,7 @@ public final class GroupCheckpoints {
   }
 
   /** Growth moves pins within a group before it splits that, which changes no key's checkpoint. */
-  private static boolean placesAlike(SlotRule now, String noted, NavigableSet<Integer> groups) {
+  static boolean placesAlike(SlotRule now, String noted, NavigableSet<Integer> groups) {
     SlotRule before = SlotRule.LAYOUT.decode(Bytes.fromHex(noted));
     return now.hashTags() == before.hashTags()
         && now.pins().keySet().equals(before.pins().keySet())
