@@ -111,6 +111,8 @@ public final class ImportCalls {
   }
 
   private ImportResponse send(String rule, List<Item> items) {
+    items.forEach(
+        item -> new PinNotice(session, DatabaseItem.decode(item.encoded()).database()).give());
     ApiRequest request =
         ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
             // A second copy of a large request would only add to the load of a slow cluster.
