@@ -228,6 +228,11 @@ final class OpenRequest
   }
 
   @Override
+  public boolean mayLackPins() {
+    return !context.access().hasReadMeta();
+  }
+
+  @Override
   public RawQuery query() {
     return query;
   }

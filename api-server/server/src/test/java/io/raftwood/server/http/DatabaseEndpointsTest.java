@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.level.FeatureLevel;
@@ -11,6 +12,7 @@ import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.slot.Slot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +139,17 @@ class DatabaseEndpointsTest {
       post(base + "/txn", increment, "Idempotency-Key: two");
       assertThat(post(base + "/hget?tb=t&key=f", "")).as(base).isEqualTo("2");
     }
+  }
+
+  @Test
+  void aNodeThatMayLackAPinDoesNotCallATransactionNotAtomic() throws IOException {
+    start(TestServer.settings());
+    replica.secondGroupFrom = Slot.of(Bytes.utf8("b"));
+    String both = "{\"then\":\"del\",\"key\":\"a\"}\n{\"then\":\"del\",\"key\":\"b\"}";
+    assertThat(post("/db/3/txn", both)).startsWith("not-atomic");
+    server.keepUsersUnconfirmed();
+    assertThat(post("/db/3/txn", both)).startsWith("not-ready");
+    assertThat(post("/txn", both)).startsWith("not-atomic");
   }
 
   @Test

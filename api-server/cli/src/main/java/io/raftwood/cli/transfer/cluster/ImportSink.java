@@ -120,6 +120,7 @@ public final class ImportSink implements ImportItem.Sink {
   @Override
   public void tree(ImportItem.TreeStart start) {
     flush();
+    new PinNotice(session, start.database()).give();
     new TreeEntries(session, start.database()).create(start.tree());
   }
 

@@ -11,6 +11,7 @@ import io.raftwood.cli.transfer.cluster.DatabaseRoom;
 import io.raftwood.cli.transfer.cluster.ImportPosition;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
+import io.raftwood.cli.transfer.cluster.PinNotice;
 import io.raftwood.cli.transfer.cluster.TargetKeys;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.cli.transfer.source.ImportInput;
@@ -92,6 +93,9 @@ public final class PartImport {
         pace,
         item -> {
           survey.add(item);
+          if (item instanceof ImportItem.OfDatabase part) {
+            new PinNotice(session, part.database()).give();
+          }
           if (item instanceof ImportItem.TreeProperty property) {
             property.gap().ifPresent(gaps::add);
           }

@@ -76,6 +76,11 @@ public final class AccessControl {
     return CompletableFuture.completedFuture(reply);
   }
 
+  /** Whether this node has confirmed its copy of the meta group since its start. */
+  public boolean hasReadMeta() {
+    return users.get().confirmed();
+  }
+
   public boolean isOn() {
     return on;
   }

@@ -57,8 +57,8 @@ final class AtomicBatch {
         () -> {
           if (open.decrementAndGet() == 0) {
             call.executor()
-                .execute(
-                    () -> bundle.split().ifPresentOrElse(this::refuse, () -> end(bundle, calls)));
+                .execute(() ->
+                    bundle.split().ifPresentOrElse(this::refuseApart, () -> end(bundle, calls)));
           }
         };
     for (BatchLine line : lines) {
@@ -70,7 +70,7 @@ final class AtomicBatch {
         return;
       }
     }
-    bundle.split().ifPresentOrElse(this::refuse, () -> send(bundle, responded));
+    bundle.split().ifPresentOrElse(this::refuseApart, () -> send(bundle, responded));
   }
 
   private static void send(Bundle bundle, Runnable responded) {
@@ -87,6 +87,10 @@ final class AtomicBatch {
     return one.reply()
         .filter(refusal -> refusal.outcome() != Outcome.OK)
         .map(refusal -> responses.error(line.route(), refusal));
+  }
+
+  private void refuseApart(String why) {
+    call.respond(ErrorMapper.reply(BatchHandler.apart(call, why)));
   }
 
   private void refuse(String why) {

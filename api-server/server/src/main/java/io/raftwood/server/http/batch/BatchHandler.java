@@ -127,6 +127,15 @@ public final class BatchHandler {
     return text.equals("true");
   }
 
+  /**
+   * The rejection of lines in different groups. No group sees it, so none can correct an old map.
+   */
+  static RequestRefusedException apart(ApiExchange call, String why) {
+    return call.database() != 0 && call.mayLackPins()
+        ? new RequestRefusedException(Outcome.NOT_READY, "")
+        : new RequestRefusedException(Outcome.NOT_ATOMIC, why);
+  }
+
   /** The rejection for each access that a line needs and the caller lacks. */
   static CompletableFuture<Map<Access, Reply>> admitted(ApiExchange call, List<BatchLine> lines) {
     CompletableFuture<Map<Access, Reply>> all = CompletableFuture.completedFuture(Map.of());

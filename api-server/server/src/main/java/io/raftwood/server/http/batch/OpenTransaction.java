@@ -120,8 +120,8 @@ final class OpenTransaction {
     });
   }
 
-  private static <T> T orRefuse(Optional<T> known, String why) {
-    return known.orElseThrow(() -> new RequestRefusedException(Outcome.NOT_ATOMIC, why));
+  private <T> T orRefuse(Optional<T> known, String why) {
+    return known.orElseThrow(() -> BatchHandler.apart(call, why));
   }
 
   /**

@@ -32,6 +32,11 @@ public interface ApiExchange {
     return namedDatabase().orElse(0);
   }
 
+  /** Whether the cluster may have pins that this node has not read since its start. */
+  default boolean mayLackPins() {
+    return false;
+  }
+
   /** The raw query. */
   RawQuery query();
 
