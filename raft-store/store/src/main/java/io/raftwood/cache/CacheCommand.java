@@ -178,6 +178,26 @@ public sealed interface CacheCommand {
     }
   }
 
+  /**
+   * Removes a page of its database's keys and hashes, in the order of their names: {@link
+   * CacheResult.Done} after the last one, else {@link CacheResult.Found} with the next {@code
+   * from}. So one pass ends however fast others write, and scans no tombstone twice.
+   *
+   * @param from inclusive; empty = from the first name
+   * @param limit 1..{@link CacheLimits#PURGE_RECORDS_MAX}
+   */
+  record Clear(Bytes from, int limit) implements CacheCommand {
+    @Override
+    public int slot() {
+      return 0;
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.clear(this);
+    }
+  }
+
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
     R put(Put command);
@@ -199,5 +219,7 @@ public sealed interface CacheCommand {
     R purge(Purge command);
 
     R evict(Evict command);
+
+    R clear(Clear command);
   }
 }

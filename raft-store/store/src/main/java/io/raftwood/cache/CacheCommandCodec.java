@@ -13,6 +13,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cache.CacheCommand.Append;
+import io.raftwood.cache.CacheCommand.Clear;
 import io.raftwood.cache.CacheCommand.Delete;
 import io.raftwood.cache.CacheCommand.Evict;
 import io.raftwood.cache.CacheCommand.Expire;
@@ -30,6 +31,7 @@ import io.raftwood.raft.Family;
  * docs/internals/formats}.
  */
 public final class CacheCommandCodec {
+  private static final int CLEAR = 11;
   private static final Layout<Bytes> VALUE = Layout.sized(1, CacheLimits.VALUE_BYTES_MAX);
 
   private static final Layout<CacheId> HASH_FIELD =
@@ -72,6 +74,13 @@ public final class CacheCommandCodec {
                   new Evict(
                       f.list(Evict::removed, PLACE, EVICT_RECORDS_MAX),
                       f.list(Evict::kept, PLACE, EVICT_RECORDS_MAX)))
+          .add(
+              CLEAR,
+              Clear.class,
+              f ->
+                  new Clear(
+                      f.sized(Clear::from, 0, CacheLimits.NAME_BYTES_MAX),
+                      f.count(Clear::limit, 1, PURGE_RECORDS_MAX)))
           .exhaustive()
           .inFormat(1);
 
@@ -89,6 +98,11 @@ public final class CacheCommandCodec {
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("cache command: " + e.getMessage(), e);
     }
+  }
+
+  /** Whether {@code bytes} are a {@link Clear}, without decoding them. */
+  public static boolean isClear(Bytes bytes) {
+    return bytes.length() > 1 && bytes.at(1) == CLEAR;
   }
 
   private static Put put(Fields<Put> f) {

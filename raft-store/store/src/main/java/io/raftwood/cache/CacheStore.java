@@ -16,4 +16,7 @@ public interface CacheStore {
 
   /** Evaluates a query with the consistency that the options ask for. */
   CompletableFuture<Replicated<CacheResult>> query(CacheQuery query, RequestOptions options);
+
+  /** The entries of {@code database}, 0 to 15. All databases share the cache's budget. */
+  CacheStore in(int database);
 }

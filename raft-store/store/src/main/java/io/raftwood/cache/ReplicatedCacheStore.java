@@ -13,16 +13,28 @@ import java.util.concurrent.CompletableFuture;
 /** The {@link CacheStore} that encodes requests and routes them by cache slot. */
 public final class ReplicatedCacheStore implements CacheStore {
   private final GroupClient client;
+  private final int database;
 
+  /** The entries of database 0. */
   public ReplicatedCacheStore(GroupClient client) {
+    this(client, 0);
+  }
+
+  private ReplicatedCacheStore(GroupClient client, int database) {
     this.client = client;
+    this.database = database;
+  }
+
+  @Override
+  public CacheStore in(int number) {
+    return new ReplicatedCacheStore(client, number);
   }
 
   @Override
   public CompletableFuture<Replicated<CacheResult>> execute(
       CacheCommand command, RequestOptions options) {
     int slot = command.slot();
-    Bytes payload = CacheCommandCodec.encode(command);
+    Bytes payload = new CachePayload(database, CacheCommandCodec.encode(command)).encode();
     return CrowdedWrites.resend(
             options,
             CacheResultCodec.CROWDED,
@@ -33,8 +45,9 @@ public final class ReplicatedCacheStore implements CacheStore {
   @Override
   public CompletableFuture<Replicated<CacheResult>> query(
       CacheQuery query, RequestOptions options) {
+    Bytes payload = new CachePayload(database, CacheQueryCodec.encode(query)).encode();
     return client
-        .read(query.slot(), new Query(Family.CACHE.id(), CacheQueryCodec.encode(query)), options)
+        .read(query.slot(), new Query(Family.CACHE.id(), payload), options)
         .thenApply(ReplicatedCacheStore::decode);
   }
 

@@ -37,4 +37,9 @@ public interface RequestRules {
   default boolean resends(Command command, Bytes result) {
     return false;
   }
+
+  /** Whether a write waits for {@code group} to reach the cluster's feature level. */
+  default boolean awaitsLevel(String group) {
+    return false;
+  }
 }

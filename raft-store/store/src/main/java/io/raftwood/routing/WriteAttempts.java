@@ -139,7 +139,9 @@ final class WriteAttempts extends Attempts {
     if (failure instanceof OverloadedException) {
       return hasRetryKeys && doubt.isPresent();
     }
-    return !(failure instanceof DiskFullException) && !(failure instanceof LevelTooLowException);
+    return failure instanceof LevelTooLowException
+        ? router.rules().awaitsLevel(group())
+        : !(failure instanceof DiskFullException);
   }
 
   /** A split hands the idempotency results on with the keys, but a change of the rule does not. */

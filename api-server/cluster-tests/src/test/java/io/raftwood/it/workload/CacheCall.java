@@ -94,6 +94,11 @@ final class CacheCall {
       throw ofLeaders(command);
     }
 
+    @Override
+    public HustdbCall clear(CacheCommand.Clear command) {
+      throw ofLeaders(command);
+    }
+
     private static IllegalArgumentException ofLeaders(CacheCommand command) {
       return new IllegalArgumentException("no client asks for it: " + command);
     }

@@ -44,6 +44,7 @@ import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.console.ConsoleFiles;
 import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
+import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.http.hustdb.CompareHandler;
 import io.raftwood.server.http.hustdb.HashHandler;
 import io.raftwood.server.http.hustdb.InfoHandler;
@@ -105,8 +106,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
 
   private List<Route> data(int database, OutcomeTable table, HttpMetrics metrics) {
     DatabaseStores own = stores.databases().apply(database);
-    List<Route> calls =
-        checkingDatabase(concat(records(own), trees(own), database == 0 ? cache() : List.of()));
+    List<Route> calls = checkingDatabase(concat(records(own), trees(own), cache(database)));
     BooleanSupplier crowded = () -> !shared.replies().hasCapacity(1);
     List<Route> batches =
         concat(
@@ -148,9 +148,9 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new TreeLoadHandler(requests).routes());
   }
 
-  private List<Route> cache() {
-    return new CacheHandler(new CacheRequests(stores.cache(), shared.settings().dialect()))
-        .routes();
+  private List<Route> cache(int database) {
+    CacheService own = stores.cache().in(database);
+    return new CacheHandler(new CacheRequests(own, shared.settings().dialect())).routes();
   }
 
   private List<Route> watches(PrometheusRegistry registry) {

@@ -2,6 +2,7 @@ package io.raftwood.server.member;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheResultCodec;
+import io.raftwood.cluster.CacheRoster;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
@@ -60,6 +61,12 @@ record LevelRules(
   @Override
   public boolean resends(Command command, Bytes result) {
     return command.family() == Family.CACHE.id() && result.equals(CacheResultCodec.CROWDED);
+  }
+
+  /** Each epoch of the cache begins at the first level, and its leader raises it within a tick. */
+  @Override
+  public boolean awaitsLevel(String group) {
+    return CacheRoster.names(group);
   }
 
   private Optional<ReplicationException> refusal(

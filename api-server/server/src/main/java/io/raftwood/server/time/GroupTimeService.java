@@ -22,6 +22,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -91,18 +92,22 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
   private static Bytes count(StorageView view, String group, Lag lag, Deadline deadline) {
     long from = lag.clockMillis();
     long to = from + lag.millis();
-    KeyRange ending =
-        CacheRoster.names(group) ? CacheKeeper.ending(from, to) : ExpiryPurger.ending(from, to);
+    List<KeyRange> indexes =
+        CacheRoster.names(group)
+            ? CacheKeeper.ending(from, to)
+            : List.of(ExpiryPurger.ending(from, to));
 
     long examined = 0;
     long count = 0;
     for (int database : Databases.used(view)) {
       Ownership ownership = OwnershipRow.read(view).in(database);
-      try (StorageCursor cursor = Databases.in(database, view).scan(ending)) {
-        while (cursor.next()) {
-          count += ExpiryPurger.isForeign(ownership, cursor.key()) ? 0 : 1;
-          if (++examined % COUNT_MIN == 0 && deadline.passed()) {
-            return reply(lag, count, false);
+      for (KeyRange ending : indexes) {
+        try (StorageCursor cursor = Databases.in(database, view).scan(ending)) {
+          while (cursor.next()) {
+            count += ExpiryPurger.isForeign(ownership, cursor.key()) ? 0 : 1;
+            if (++examined % COUNT_MIN == 0 && deadline.passed()) {
+              return reply(lag, count, false);
+            }
           }
         }
       }

@@ -35,6 +35,17 @@ class CacheEndpointsTest {
     return client.ask("GET", "/cache/" + target);
   }
 
+  @Test
+  void eachDatabaseHasItsOwnEntriesAlsoInABatch() throws IOException {
+    ok(get("put?key=k&val=zero"), "");
+    assertThat(client.ask("GET", "/db/3/cache/get?key=k").status()).isEqualTo(404);
+    byte[] line =
+        "{\"call\":\"cache/put\",\"key\":\"k\",\"val\":\"three\"}".getBytes(StandardCharsets.UTF_8);
+    assertThat(client.ask("POST", "/db/3/batch", line).text()).contains("200");
+    ok(client.ask("GET", "/db/3/cache/get?key=k"), "three");
+    ok(client.ask("GET", "/db/0/cache/get?key=k"), "zero");
+  }
+
   private Response post(String target, String body) throws IOException {
     return client.ask("POST", "/cache/" + target, body.getBytes(StandardCharsets.ISO_8859_1));
   }

@@ -1,20 +1,16 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cache.CacheCommand;
-import io.raftwood.cache.CacheCommandCodec;
-import io.raftwood.cache.CacheQuery;
-import io.raftwood.cache.CacheQueryCodec;
-import io.raftwood.cache.CacheResult;
-import io.raftwood.cache.CacheResultCodec;
-import io.raftwood.cache.CacheStore;
 import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cache.machine.CacheMachine;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.slot.RoutingKey;
 import io.raftwood.storage.StorageBatch;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The real machine on a tablet in memory, without Raft; can be told to fail. Thread-safe. */
-final class FakeCacheStore implements CacheStore {
+final class FakeCacheStore implements GroupClient {
   private final CacheMachine machine = new CacheMachine(new CacheActivity(10));
   private final InMemoryTablet tablet = new InMemoryTablet("cache-0-e1");
   private Optional<RuntimeException> failure = Optional.empty();
@@ -51,39 +47,34 @@ final class FakeCacheStore implements CacheStore {
   }
 
   @Override
-  public synchronized CompletableFuture<Replicated<CacheResult>> execute(
-      CacheCommand command, RequestOptions options) {
+  public synchronized CompletableFuture<Replicated<Bytes>> write(
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
     return response(() -> apply(command), options);
   }
 
   @Override
-  public synchronized CompletableFuture<Replicated<CacheResult>> query(
-      CacheQuery query, RequestOptions options) {
+  public synchronized CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
     return response(
-        () ->
-            CacheResultCodec.decode(
-                machine.query(
-                    new QueryContext(tablet, clockMillis), CacheQueryCodec.encode(query))),
-        options);
+        () -> machine.query(new QueryContext(tablet, clockMillis), query.payload()), options);
   }
 
-  private CacheResult apply(CacheCommand command) {
+  private Bytes apply(Bytes encoded) {
     StorageBatch batch = tablet.newBatch();
-    Bytes encoded = CacheCommandCodec.encode(command);
     index++;
     Bytes result = machine.apply(new ApplyContext(batch, index, clockMillis), encoded);
     tablet.commit(batch);
-    return CacheResultCodec.decode(result);
+    return result;
   }
 
-  private CompletableFuture<Replicated<CacheResult>> response(
-      Supplier<CacheResult> result, RequestOptions options) {
-    CompletableFuture<Replicated<CacheResult>> future = new CompletableFuture<>();
+  private CompletableFuture<Replicated<Bytes>> response(
+      Supplier<Bytes> result, RequestOptions options) {
+    CompletableFuture<Replicated<Bytes>> future = new CompletableFuture<>();
     Optional<RuntimeException> failed = failure;
     if (failed.isPresent()) {
       options.executor().execute(() -> future.completeExceptionally(failed.get()));
     } else {
-      Replicated<CacheResult> response = new Replicated<>(result.get(), index, false);
+      Replicated<Bytes> response = new Replicated<>(result.get(), index, false);
       options.executor().execute(() -> future.complete(response));
     }
     return future;

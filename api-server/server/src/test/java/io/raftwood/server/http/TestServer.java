@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cache.ReplicatedCacheStore;
 import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
@@ -70,7 +71,7 @@ public final class TestServer implements AutoCloseable {
                     _ ->
                         new DatabaseStores(
                             store, new ReplicatedCompareStore(groups, divergences), groups, trees),
-                    new CacheService(cache, cache::lagging),
+                    new CacheService(new ReplicatedCacheStore(cache), cache::lagging),
                     backups.backups(),
                     () -> bundle,
                     (owner, transaction, options) -> {

@@ -33,10 +33,10 @@ public final class CacheActivity {
   }
 
   /** Records a read of {@code id}. */
-  void read(CacheId id, boolean found) {
+  void read(int database, CacheId id, boolean found) {
     if (found) {
       hits.increment();
-      long mark = mark(id);
+      long mark = mark(database, id);
       marks.setOpaque(place(mark), mark);
     } else {
       misses.increment();
@@ -44,8 +44,8 @@ public final class CacheActivity {
   }
 
   /** Tests and clears the mark that {@code id} was read. */
-  boolean takeRead(CacheId id) {
-    long mark = mark(id);
+  boolean takeRead(int database, CacheId id) {
+    long mark = mark(database, id);
     boolean read = marks.getOpaque(place(mark)) == mark;
     if (read) {
       marks.setOpaque(place(mark), 0);
@@ -66,8 +66,8 @@ public final class CacheActivity {
   }
 
   /** Never 0, which means no mark. */
-  private static long mark(CacheId id) {
-    long mixed = hash(id.table(), 17) * 31 + hash(id.key(), 7);
+  private static long mark(int database, CacheId id) {
+    long mixed = hash(id.table(), 17 + database * MIX) * 31 + hash(id.key(), 7);
     return (mixed ^ mixed >>> 32) * MIX | 1;
   }
 

@@ -1,6 +1,5 @@
 package io.raftwood.cache.machine;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheCommandCodec;
 import io.raftwood.cache.WritePosition;
@@ -45,10 +44,10 @@ public final class CacheKeeper implements Housekeeper {
   }
 
   /** One row for each name that ends after {@code fromMillis}, up to {@code toMillis}. */
-  public static KeyRange ending(long fromMillis, long toMillis) {
-    return KeyRange.of(
-        CacheRowKeys.expiry(fromMillis + 1, Bytes.EMPTY),
-        CacheRowKeys.expiry(toMillis + 1, Bytes.EMPTY));
+  public static List<KeyRange> ending(long fromMillis, long toMillis) {
+    return CacheRowKeys.EXPIRIES.stream()
+        .map(index -> CacheRowKeys.expiries(index, fromMillis + 1, toMillis + 1))
+        .toList();
   }
 
   @Override
@@ -71,9 +70,11 @@ public final class CacheKeeper implements Housekeeper {
   }
 
   private static boolean purgeDue(StorageView view, long clockMillis) {
-    try (StorageCursor expiries = view.scan(CacheRowKeys.expiries())) {
-      if (expiries.next() && CacheRowKeys.expiryMillis(expiries.key()) <= clockMillis) {
-        return true;
+    for (KeyRange index : CacheRowKeys.EXPIRIES) {
+      try (StorageCursor expiries = view.scan(index)) {
+        if (expiries.next() && CacheRowKeys.expiryMillis(expiries.key()) <= clockMillis) {
+          return true;
+        }
       }
     }
     try (StorageCursor doomed = view.scan(CacheRowKeys.doomed())) {
@@ -89,7 +90,7 @@ public final class CacheKeeper implements Housekeeper {
         StorageCursor cursor = view.scan(CacheRowKeys.ordersFrom(figures.oldest()))) {
       while (surplus > 0 && removed.size() + kept.size() < EVICT_RECORDS && cursor.next()) {
         OrderRow order = OrderRow.decode(cursor.value());
-        if (activity.takeRead(order.id())) {
+        if (activity.takeRead(order.database(), order.id())) {
           kept.add(CacheRowKeys.place(cursor.key()));
         } else {
           removed.add(CacheRowKeys.place(cursor.key()));
@@ -104,7 +105,7 @@ public final class CacheKeeper implements Housekeeper {
   private static long bytesOf(StorageView view, OrderRow order) {
     int keyBytes = order.id().key().length();
     if (!order.id().inTable()) {
-      return view.get(CacheRowKeys.name(order.id().key()))
+      return view.get(CacheRowKeys.name(order.database(), order.id().key()))
           .map(row -> CacheStats.bytesOfPlain(keyBytes, NameRow.decode(row).value().length()))
           .orElse(0L);
     }

@@ -3,11 +3,13 @@ package io.raftwood.cache.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheCommandCodec;
-import io.raftwood.cache.CacheId;
+import io.raftwood.cache.CachePayload;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
@@ -37,15 +39,16 @@ public final class CacheMachine implements Machine {
     if (!context.budget().isLeft()) {
       return CacheResultCodec.CROWDED;
     }
-    CacheState state = new CacheState(context);
-    CacheResult result = CacheCommandCodec.decode(command).dispatch(new CacheWriter(state));
+    CachePayload call = CachePayload.decode(command);
+    CacheState state = new CacheState(context, call.database());
+    CacheResult result = CacheCommandCodec.decode(call.inner()).dispatch(new CacheWriter(state));
     state.save();
     return CacheResultCodec.encode(result);
   }
 
   @Override
   public boolean adds(Bytes command) {
-    CacheCommand decoded = CacheCommandCodec.decode(command);
+    CacheCommand decoded = decode(command);
     return decoded instanceof CacheCommand.Put
         || decoded instanceof CacheCommand.Append
         || decoded instanceof CacheCommand.Increment
@@ -62,7 +65,7 @@ public final class CacheMachine implements Machine {
   public boolean isRefusal(Bytes command, Bytes result) {
     CacheResult said = CacheResultCodec.decode(result);
     if (said instanceof CacheResult.Absent) {
-      return !(CacheCommandCodec.decode(command) instanceof CacheCommand.Delete);
+      return !(decode(command) instanceof CacheCommand.Delete);
     }
     return said instanceof CacheResult.WrongKind
         || said instanceof CacheResult.NotANumber
@@ -72,16 +75,34 @@ public final class CacheMachine implements Machine {
 
   @Override
   public Bytes query(QueryContext context, Bytes bytes) {
-    CacheQuery query = CacheQueryCodec.decode(bytes);
-    CacheResult result = query.dispatch(new CacheReader(context));
+    CachePayload call = CachePayload.decode(bytes);
+    CacheQuery query = CacheQueryCodec.decode(call.inner());
+    CacheResult result = query.dispatch(new CacheReader(context, call.database()));
     // An outdated result is recomputed, and counted then.
     if (query instanceof CacheQuery.Get get && !context.clock().isOutdated()) {
-      note(get.id(), result);
+      activity.read(call.database(), get.id(), result instanceof CacheResult.Found);
     }
     return CacheResultCodec.encode(result);
   }
 
-  private void note(CacheId id, CacheResult result) {
-    activity.read(id, result instanceof CacheResult.Found);
+  @Override
+  public int kind(Bytes payload) {
+    return Machine.super.kind(CachePayload.decode(payload).inner());
+  }
+
+  @Override
+  public int commandLevel(Bytes command) {
+    return CacheCommandCodec.isClear(command)
+        ? Feature.HTTP_DATABASES.level()
+        : queryLevel(command);
+  }
+
+  @Override
+  public int queryLevel(Bytes query) {
+    return CachePayload.namesDatabase(query) ? Feature.HTTP_DATABASES.level() : FeatureLevel.FIRST;
+  }
+
+  private static CacheCommand decode(Bytes command) {
+    return CacheCommandCodec.decode(CachePayload.decode(command).inner());
   }
 }

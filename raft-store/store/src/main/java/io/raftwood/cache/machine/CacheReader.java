@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Evaluates one cache query. */
-record CacheReader(QueryContext context) implements CacheQuery.Handler<CacheResult> {
+record CacheReader(QueryContext context, int database) implements CacheQuery.Handler<CacheResult> {
   private static final long MILLIS = 1000;
   private static final long NEVER = -1;
 
@@ -74,7 +74,7 @@ record CacheReader(QueryContext context) implements CacheQuery.Handler<CacheResu
   private Optional<NameRow> live(Bytes name) {
     return context
         .view()
-        .get(CacheRowKeys.name(name))
+        .get(CacheRowKeys.name(database, name))
         .map(NameRow::decode)
         .filter(row -> context.clock().isLive(row.expiryMillis()));
   }

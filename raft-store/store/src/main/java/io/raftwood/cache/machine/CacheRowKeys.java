@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.WritePosition;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
+import java.util.List;
 
 /** The keys of the cache's rows ({@code docs/internals/formats}). Pure functions. */
 final class CacheRowKeys {
@@ -16,13 +17,34 @@ final class CacheRowKeys {
   private static final int EXPIRY = 3;
   private static final int ORDER = 4;
   private static final int DOOMED = 5;
+
+  /** Any bytes are a name, so those of databases 1 to 15 need kinds of rows of their own. */
+  private static final int DATABASE_NAME = 6;
+
+  private static final int DATABASE_EXPIRY = 7;
+
+  /** The expiry index of database 0, and that of all others. */
+  static final List<KeyRange> EXPIRIES = List.of(all(EXPIRY), all(DATABASE_EXPIRY));
+
   private static final int PREFIX_BYTES = 2;
   private static final int NUMBER_BYTES = 8;
 
   private CacheRowKeys() {}
 
-  static Bytes name(Bytes name) {
-    return start(NAME, name.length()).raw(name).toBytes();
+  static Bytes name(int database, Bytes name) {
+    return database == 0
+        ? start(NAME, name.length()).raw(name).toBytes()
+        : start(DATABASE_NAME, 1 + name.length()).u8(database).raw(name).toBytes();
+  }
+
+  /** The names of {@code database} from {@code from} on. */
+  static KeyRange names(int database, Bytes from) {
+    return new KeyRange(name(database, from), KeyRange.prefix(name(database, Bytes.EMPTY)).to());
+  }
+
+  /** The name in the key of a name's row. */
+  static Bytes nameOf(Bytes key) {
+    return key.slice(PREFIX_BYTES + (key.at(1) == NAME ? 0 : 1));
   }
 
   static Bytes field(long generation, Bytes field) {
@@ -38,12 +60,18 @@ final class CacheRowKeys {
     return key.slice(PREFIX_BYTES + NUMBER_BYTES);
   }
 
-  static Bytes expiry(long millis, Bytes name) {
-    return start(EXPIRY, NUMBER_BYTES + name.length()).u64(millis).raw(name).toBytes();
+  static Bytes expiry(long millis, int database, Bytes name) {
+    ByteWriter key =
+        start(database == 0 ? EXPIRY : DATABASE_EXPIRY, NUMBER_BYTES + 1 + name.length())
+            .u64(millis);
+    return (database == 0 ? key : key.u8(database)).raw(name).toBytes();
   }
 
-  static KeyRange expiries() {
-    return all(EXPIRY);
+  /** The rows of {@code index}, one of {@link #EXPIRIES}, in a span of time without its end. */
+  static KeyRange expiries(KeyRange index, long fromMillis, long toMillis) {
+    return KeyRange.of(
+        new ByteWriter().raw(index.from()).u64(fromMillis).toBytes(),
+        new ByteWriter().raw(index.from()).u64(toMillis).toBytes());
   }
 
   static long expiryMillis(Bytes key) {
@@ -52,7 +80,11 @@ final class CacheRowKeys {
 
   /** The name in a row of the expiry index. */
   static Bytes expiringName(Bytes key) {
-    return key.slice(PREFIX_BYTES + NUMBER_BYTES);
+    return key.slice(PREFIX_BYTES + NUMBER_BYTES + (key.at(1) == EXPIRY ? 0 : 1));
+  }
+
+  static int expiringDatabase(Bytes key) {
+    return key.at(1) == EXPIRY ? 0 : key.at(PREFIX_BYTES + NUMBER_BYTES);
   }
 
   static Bytes order(WritePosition place) {

@@ -6,6 +6,7 @@ import io.raftwood.cache.WritePosition;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
@@ -13,27 +14,37 @@ import java.util.Optional;
 
 /**
  * The rows of the cache within one command: every record together with its position in the order of
- * writes, its expiry, and the statistics. Ended by {@link #save}.
+ * writes, its expiry, and the statistics. Names are those of the command's database, but eviction
+ * and purges reach all databases. Ended by {@link #save}.
  */
 final class CacheState {
   /** Smaller rows are not charged: within one log entry they add up to a few MiB at most. */
   private static final int LONG_ROW_BYTES = 4 << 10;
 
+  private static final long CLEARED_BYTES_MAX = 8 << 20;
+
+  /** A whole name may not fit into a result. Any prefix of it will do as a lower bound. */
+  private static final int CURSOR_BYTES_MAX = 1024;
+
+  private final ApplyContext context;
+  private final int database;
   private final StorageBatch batch;
   private final Optional<EntryBudget> budget;
-  private final CacheReports reports;
+
   private final long revision;
   private final long clockMillis;
   private final CacheStats before;
   private CacheStats figures;
   private int parts;
 
-  CacheState(ApplyContext context) {
+  CacheState(ApplyContext context, int database) {
+    this.context = context;
+    this.database = database;
     this.batch = context.batch();
     this.budget =
         Optional.of(context.budget())
             .filter(any -> Feature.LOOKUP_BUDGET.isEnabledAt(context.level()));
-    this.reports = new CacheReports(context);
+
     this.revision = context.revision();
     this.clockMillis = context.clockMillis();
     this.before = CacheStats.read(batch);
@@ -60,16 +71,21 @@ final class CacheState {
 
   /** The name's row unless it has expired. */
   Optional<NameRow> live(Bytes name) {
-    Optional<NameRow> row = row(name);
+    Optional<NameRow> row = row(database, name);
     int bytes = row.map(found -> found.value().length()).orElse(0);
     if (bytes > LONG_ROW_BYTES) {
-      budget.ifPresent(shared -> shared.takeLookup(name, bytes));
+      budget.ifPresent(shared -> shared.takeLookup(CacheRowKeys.name(database, name), bytes));
     }
     return row.filter(found -> found.liveAt(clockMillis));
   }
 
-  private Optional<NameRow> row(Bytes name) {
-    return batch.get(CacheRowKeys.name(name)).map(NameRow::decode);
+  private Optional<NameRow> row(int in, Bytes name) {
+    return batch.get(CacheRowKeys.name(in, name)).map(NameRow::decode);
+  }
+
+  private CacheReports reports(int in) {
+    return new CacheReports(
+        in == 0 ? context.changes() : context.changes().inDatabase(in), clockMillis);
   }
 
   Optional<FieldRow> field(NameRow table, Bytes field) {
@@ -79,10 +95,11 @@ final class CacheState {
   /** Stores a plain key under a name that is free; it must fit the budget. */
   void putPlain(Bytes name, Bytes value, long expiryMillis) {
     NameRow row = NameRow.plain(expiryMillis, nextPlace(), value);
-    batch.put(CacheRowKeys.name(name), row.encode());
-    batch.put(CacheRowKeys.order(row.place()), new OrderRow(CacheId.key(name), 0).encode());
+    batch.put(CacheRowKeys.name(database, name), row.encode());
+    batch.put(
+        CacheRowKeys.order(row.place()), new OrderRow(database, CacheId.key(name), 0).encode());
     addExpiry(name, expiryMillis);
-    reports.put(name, row);
+    reports(database).put(name, row);
     figures = figures.plus(CacheStats.bytesOfPlain(name.length(), value.length()), 1);
   }
 
@@ -91,7 +108,7 @@ final class CacheState {
     Bytes name = id.table();
     Optional<NameRow> found = live(name);
     if (found.isEmpty()) {
-      remove(name);
+      remove(database, name);
       figures = figures.plus(CacheStats.bytesOfTable(name.length()), 0);
     }
     NameRow table = found.orElseGet(() -> NameRow.table(0, revision, 0));
@@ -99,43 +116,48 @@ final class CacheState {
     replaced.ifPresent(row -> forgetField(table.generation(), id.key(), row));
     FieldRow row = new FieldRow(name.length(), nextPlace(), value);
     batch.put(CacheRowKeys.field(table.generation(), id.key()), row.encode());
-    batch.put(CacheRowKeys.order(row.place()), new OrderRow(id, table.generation()).encode());
-    reports.put(id, value);
+    batch.put(
+        CacheRowKeys.order(row.place()), new OrderRow(database, id, table.generation()).encode());
+    reports(database).put(id, value);
     figures = figures.plus(bytesOf(id.key(), row), 1);
     if (replaced.isEmpty()) {
-      batch.put(CacheRowKeys.name(name), table.withFields(table.fields() + 1).encode());
+      batch.put(CacheRowKeys.name(database, name), table.withFields(table.fields() + 1).encode());
     }
   }
 
   /** Gives a plain key or hash another expiry. */
   void setExpiry(Bytes name, NameRow row, long expiryMillis) {
-    forgetExpiry(name, row);
+    forgetExpiry(database, name, row);
     addExpiry(name, expiryMillis);
-    batch.put(CacheRowKeys.name(name), row.withExpiry(expiryMillis).encode());
-    reports.put(name, row.withExpiry(expiryMillis));
+    batch.put(CacheRowKeys.name(database, name), row.withExpiry(expiryMillis).encode());
+    reports(database).put(name, row.withExpiry(expiryMillis));
   }
 
   /** Removes whatever has the name, expired or not. A hash's fields stay for {@link #purge}. */
   void remove(Bytes name) {
-    row(name)
+    remove(database, name);
+  }
+
+  private void remove(int in, Bytes name) {
+    row(in, name)
         .ifPresent(row -> {
-          reports.removed(name, row);
-          remove(name, row);
+          reports(in).removed(name, row);
+          remove(in, name, row);
         });
   }
 
   /** Like {@link #remove(Bytes)}, for a plain key that is about to take the name. */
   void makeWay(Bytes name) {
-    row(name)
+    row(database, name)
         .ifPresent(row -> {
-          reports.replaced(name, row);
-          remove(name, row);
+          reports(database).replaced(name, row);
+          remove(database, name, row);
         });
   }
 
-  private void remove(Bytes name, NameRow row) {
-    forgetExpiry(name, row);
-    batch.delete(CacheRowKeys.name(name));
+  private void remove(int in, Bytes name, NameRow row) {
+    forgetExpiry(in, name, row);
+    batch.delete(CacheRowKeys.name(in, name));
     if (row.table()) {
       batch.put(CacheRowKeys.doomed(row.generation()), Bytes.EMPTY);
       figures = figures.plus(-CacheStats.bytesOfTable(name.length()), 0);
@@ -148,18 +170,18 @@ final class CacheState {
 
   /** Deletes a field for a client, and the hash with its last field. */
   void deleteField(CacheId id, NameRow table, FieldRow row) {
-    reports.deleted(id);
-    removeField(id, table, row);
+    reports(database).deleted(id);
+    removeField(database, id, table, row);
   }
 
-  private void removeField(CacheId id, NameRow table, FieldRow row) {
+  private void removeField(int in, CacheId id, NameRow table, FieldRow row) {
     forgetField(table.generation(), id.key(), row);
     if (table.fields() > 1) {
-      Bytes key = CacheRowKeys.name(id.table());
+      Bytes key = CacheRowKeys.name(in, id.table());
       batch.put(key, table.withFields(table.fields() - 1).encode());
     } else {
-      forgetExpiry(id.table(), table);
-      batch.delete(CacheRowKeys.name(id.table()));
+      forgetExpiry(in, id.table(), table);
+      batch.delete(CacheRowKeys.name(in, id.table()));
       figures = figures.plus(-CacheStats.bytesOfTable(id.table().length()), 0);
     }
   }
@@ -183,16 +205,17 @@ final class CacheState {
     if (found.isEmpty()) {
       return false;
     }
+    int in = found.get().database();
     CacheId id = found.get().id();
-    Optional<NameRow> name = row(id.inTable() ? id.table() : id.key());
+    Optional<NameRow> name = row(in, id.inTable() ? id.table() : id.key());
     if (!id.inTable()) {
-      reports.evicted(id);
-      remove(id.key(), name.orElseThrow(() -> missing(id)));
+      reports(in).evicted(id);
+      remove(in, id.key(), name.orElseThrow(() -> missing(id)));
     } else {
       FieldRow row = fieldAt(found.get());
       if (isOf(name, found.get())) {
-        reports.evicted(id);
-        removeField(id, name.orElseThrow(), row);
+        reports(in).evicted(id);
+        removeField(in, id, name.orElseThrow(), row);
       } else {
         forgetField(found.get().generation(), id.key(), row);
       }
@@ -207,6 +230,7 @@ final class CacheState {
     if (found.isEmpty()) {
       return;
     }
+    int in = found.get().database();
     CacheId id = found.get().id();
     WritePosition next = nextPlace();
     batch.delete(CacheRowKeys.order(place));
@@ -217,9 +241,9 @@ final class CacheState {
           CacheRowKeys.field(found.get().generation(), id.key()),
           new FieldRow(row.tableBytes(), next, row.value()).encode());
     } else {
-      NameRow row = row(id.key()).orElseThrow(() -> missing(id));
+      NameRow row = row(in, id.key()).orElseThrow(() -> missing(id));
       batch.put(
-          CacheRowKeys.name(id.key()),
+          CacheRowKeys.name(in, id.key()),
           NameRow.plain(row.expiryMillis(), next, row.value()).encode());
     }
   }
@@ -235,13 +259,16 @@ final class CacheState {
   /** Removes up to {@code limit} of what has expired, then of what removed hashes left. */
   int purge(int limit) {
     int removed = 0;
-    try (StorageCursor cursor = batch.scan(CacheRowKeys.expiries())) {
-      while (removed < limit
-          && cursor.next()
-          && CacheRowKeys.expiryMillis(cursor.key()) <= clockMillis) {
-        remove(CacheRowKeys.expiringName(cursor.key()));
-        figures = figures.expiredOne();
-        removed++;
+    for (KeyRange index : CacheRowKeys.EXPIRIES) {
+      try (StorageCursor cursor = batch.scan(index)) {
+        while (removed < limit
+            && cursor.next()
+            && CacheRowKeys.expiryMillis(cursor.key()) <= clockMillis) {
+          remove(
+              CacheRowKeys.expiringDatabase(cursor.key()), CacheRowKeys.expiringName(cursor.key()));
+          figures = figures.expiredOne();
+          removed++;
+        }
       }
     }
     try (StorageCursor cursor = batch.scan(CacheRowKeys.doomed())) {
@@ -250,6 +277,26 @@ final class CacheState {
       }
     }
     return removed;
+  }
+
+  /** Removes a page of names from {@code from} on; returns where the next page begins, if any. */
+  Optional<Bytes> clear(Bytes from, int limit) {
+    long bytes = 0;
+    try (StorageCursor cursor = batch.scan(CacheRowKeys.names(database, from))) {
+      for (int removed = 0; cursor.next(); removed++) {
+        Bytes name = CacheRowKeys.nameOf(cursor.key());
+        if (removed == limit || bytes >= CLEARED_BYTES_MAX) {
+          return Optional.of(name.slice(0, Math.min(name.length(), CURSOR_BYTES_MAX)));
+        }
+        NameRow row = NameRow.decode(cursor.value());
+        long size = CacheStats.bytesOfPlain(name.length(), row.value().length());
+        bytes += size;
+        context.budget().take(size);
+        reports(database).removed(name, row);
+        remove(database, name, row);
+      }
+    }
+    return Optional.empty();
   }
 
   private int purgeDoomed(long generation, int limit) {
@@ -295,13 +342,13 @@ final class CacheState {
 
   private void addExpiry(Bytes name, long expiryMillis) {
     if (expiryMillis != 0) {
-      batch.put(CacheRowKeys.expiry(expiryMillis, name), Bytes.EMPTY);
+      batch.put(CacheRowKeys.expiry(expiryMillis, database, name), Bytes.EMPTY);
     }
   }
 
-  private void forgetExpiry(Bytes name, NameRow row) {
+  private void forgetExpiry(int in, Bytes name, NameRow row) {
     if (row.expiryMillis() != 0) {
-      batch.delete(CacheRowKeys.expiry(row.expiryMillis(), name));
+      batch.delete(CacheRowKeys.expiry(row.expiryMillis(), in, name));
     }
   }
 

@@ -157,6 +157,14 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
     return new CacheResult.Removed(removed);
   }
 
+  @Override
+  public CacheResult clear(CacheCommand.Clear command) {
+    return state
+        .clear(command.from(), command.limit())
+        .<CacheResult>map(CacheResult.Found::new)
+        .orElseGet(CacheResult.Done::new);
+  }
+
   private CacheResult store(Bytes key, Bytes value, long expiryMillis) {
     long bytes = CacheStats.bytesOfPlain(key.length(), value.length());
     if (bytes > state.figures().budget()) {

@@ -87,7 +87,7 @@ class CacheChangesTest {
       assertThat(known.value()).as("%s: %s", where, id).contains(found.value());
     } else if (known != null) {
       // Its time is over, or that of its hash, and the purge is still to come.
-      assertThat(batch.get(CacheRowKeys.name(id.inTable() ? id.table() : id.key())))
+      assertThat(batch.get(CacheRowKeys.name(0, id.inTable() ? id.table() : id.key())))
           .as("%s: %s", where, id)
           .hasValueSatisfying(row -> assertThat(NameRow.decode(row).liveAt(clock)).isFalse());
     }

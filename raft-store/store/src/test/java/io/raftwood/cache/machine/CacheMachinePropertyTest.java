@@ -90,6 +90,9 @@ class CacheMachinePropertyTest {
     if (command instanceof CacheCommand.Purge purge) {
       return 1L + purge.limit();
     }
+    if (command instanceof CacheCommand.Clear clear) {
+      return 1L + clear.limit();
+    }
     if (command instanceof CacheCommand.Evict evict) {
       return 1L + evict.removed().size() + evict.kept().size();
     }

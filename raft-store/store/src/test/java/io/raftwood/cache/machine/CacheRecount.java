@@ -15,7 +15,9 @@ import java.util.TreeSet;
 
 /** Counts a cache's rows anew and compares them with each other and with the figures. */
 final class CacheRecount {
+  /** By the keys of their rows. */
   private final Map<Bytes, NameRow> names = new HashMap<>();
+
   private final Map<Bytes, FieldRow> fields = new HashMap<>();
   private final Set<Bytes> expiries = new TreeSet<>();
   private final Map<WritePosition, OrderRow> orders = new HashMap<>();
@@ -34,9 +36,9 @@ final class CacheRecount {
   private void take(Bytes key, Bytes value) {
     switch (key.at(1)) {
       case 0 -> assertThat(key).isEqualTo(CacheRowKeys.FIGURES);
-      case 1 -> names.put(key.slice(2), NameRow.decode(value));
+      case 1, 6 -> names.put(key, NameRow.decode(value));
       case 2 -> fields.put(key.slice(2), FieldRow.decode(value));
-      case 3 -> expiries.add(key);
+      case 3, 7 -> expiries.add(key);
       case 4 -> orders.put(CacheRowKeys.place(key), OrderRow.decode(value));
       case 5 -> doomed.add(CacheRowKeys.doomedGeneration(key));
       default -> throw new AssertionError("an unknown row " + key);
@@ -64,22 +66,27 @@ final class CacheRecount {
             CacheStats.bytesOfField(id.table().length(), id.key().length(), row.value().length());
         counts.merge(order.getValue().generation(), 1L, Long::sum);
       } else {
-        assertThat(names.get(id.key()).place()).as(context).isEqualTo(place);
+        Bytes name = CacheRowKeys.name(order.getValue().database(), id.key());
+        assertThat(names.get(name).place()).as(context).isEqualTo(place);
       }
     }
     assertThat(fields).as(context).isEmpty();
     for (Map.Entry<Bytes, NameRow> name : names.entrySet()) {
       NameRow row = name.getValue();
-      int length = name.getKey().length();
+      int database = name.getKey().at(1) == 1 ? 0 : name.getKey().at(2);
+      Bytes text = CacheRowKeys.nameOf(name.getKey());
+      int length = text.length();
       if (row.expiryMillis() != 0) {
-        due.add(CacheRowKeys.expiry(row.expiryMillis(), name.getKey()));
+        due.add(CacheRowKeys.expiry(row.expiryMillis(), database, text));
       }
       if (row.table()) {
         bytes += CacheStats.bytesOfTable(length);
         assertThat(counts.remove(row.generation())).as(context).isEqualTo(row.fields());
       } else {
         bytes += CacheStats.bytesOfPlain(length, row.value().length());
-        assertThat(orders.get(row.place()).id()).as(context).isEqualTo(CacheId.key(name.getKey()));
+        assertThat(orders.get(row.place()))
+            .as(context)
+            .isEqualTo(new OrderRow(database, CacheId.key(text), 0));
       }
     }
     assertThat(doomed).as(context).containsAll(counts.keySet());

@@ -8,4 +8,9 @@ import io.raftwood.cache.CacheStore;
  *
  * @param lagging finds the node that the {@code Fail} header names
  */
-public record CacheService(CacheStore store, LaggingVoters lagging) {}
+public record CacheService(CacheStore store, LaggingVoters lagging) {
+  /** For the entries of {@code database}. */
+  public CacheService in(int database) {
+    return new CacheService(store.in(database), lagging);
+  }
+}
