@@ -120,7 +120,7 @@ public final class ServerNode implements AutoCloseable {
     var admin = new NodeAdmin(node, loops, router, readiness, controls, eviction, archives);
     NodeMetrics.register(admin, node.registry);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, node.registry));
-    Stores stores = stores(router, admin.divergence);
+    Stores stores = stores(config, router, admin.divergence);
     node.runtime.serve(
         PeerMessageKind.BACKUP_VIEWS, new ViewService(stores.backups(), node.longQueries));
     http = new HttpEndpoint(ConfigTranslation.http(config, identity), stores, admin, node.registry);
@@ -147,14 +147,16 @@ public final class ServerNode implements AutoCloseable {
             redis::tick);
   }
 
-  private Stores stores(RequestRouter router, DivergenceAlarms alarms) {
+  private Stores stores(ServerConfig config, RequestRouter router, DivergenceAlarms alarms) {
     var groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
     RestoreGroupClient restored = new RestoreGroupClient(router, node.cluster);
     CacheGroupClient cached = new CacheGroupClient(router, node.cluster);
     return new Stores(
         database -> DatabaseStores.of(database, router, groups, alarms.in(database)),
         new CacheService(
-            new ReplicatedCacheStore(cached), new CacheLag(cached, node.cluster, node.board)),
+            new ReplicatedCacheStore(cached),
+            new CacheLag(cached, node.cluster, node.board),
+            () -> cached.group().map(node.cache::isTurnedOff).orElse(true)),
         new Backups(
             backups,
             new WriteHolds(new NodeBackups(node.replicas, node.cluster)),
@@ -167,7 +169,7 @@ public final class ServerNode implements AutoCloseable {
         router,
         feeds.records(),
         feeds.objects(),
-        new ReplicatedRedisStore(router, groups, database -> false));
+        new ReplicatedRedisStore(router, groups, config.redis()::mayFlush));
   }
 
   /** Opens the ports and joins the cluster. The future completes when that has ended. */

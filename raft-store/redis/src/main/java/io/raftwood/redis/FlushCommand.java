@@ -8,22 +8,28 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
- * {@code FLUSHDB} or {@code FLUSHALL} in one group.
+ * {@code FLUSHDB}, {@code FLUSHALL} or {@code POST /db/N/flush} in one group.
  *
  * @param ifRedisAlone the default flush of database 0: a marked group refuses it, and it spares the
  *     checkpoints of {@code import --follow}
  * @param eventsMax the group's share of {@link KvLimits#FLUSH_EVENTS_MAX}
+ * @param whole whether tables and trees go too; never in database 0
  */
-public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone, int eventsMax) {
+public record FlushCommand(
+    DatabaseSet databases, boolean ifRedisAlone, int eventsMax, boolean whole) {
+  private static final int IF_REDIS_ALONE = 1;
+  private static final int WHOLE = 2;
 
   public static final Layout<FlushCommand> LAYOUT =
       Layout.inFormat(
           1,
-          f ->
-              new FlushCommand(
-                  f.field(FlushCommand::databases, DatabaseSet.LAYOUT),
-                  f.flag(FlushCommand::ifRedisAlone),
-                  f.count(FlushCommand::eventsMax, 0, KvLimits.FLUSH_EVENTS_MAX)));
+          f -> {
+            DatabaseSet databases = f.field(FlushCommand::databases, DatabaseSet.LAYOUT);
+            int mode = f.count(FlushCommand::mode, 0, WHOLE);
+            f.require(mode != WHOLE || !databases.contains(0), "a whole flush of database 0");
+            int eventsMax = f.count(FlushCommand::eventsMax, 0, KvLimits.FLUSH_EVENTS_MAX);
+            return new FlushCommand(databases, mode == IF_REDIS_ALONE, eventsMax, mode == WHOLE);
+          });
 
   public FlushCommand {
     if (ifRedisAlone && !databases.equals(DatabaseSet.of(0))) {
@@ -31,9 +37,23 @@ public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone, int even
     }
   }
 
+  /** A flush of strings and objects. */
+  public FlushCommand(DatabaseSet databases, boolean ifRedisAlone, int eventsMax) {
+    this(databases, ifRedisAlone, eventsMax, false);
+  }
+
   /** The flush of a single group. */
   public FlushCommand(DatabaseSet databases, boolean ifRedisAlone) {
     this(databases, ifRedisAlone, KvLimits.FLUSH_EVENTS_MAX);
+  }
+
+  /** The flush of all that {@code database}, 1 to 15, has in a single group. */
+  public static FlushCommand ofWhole(int database) {
+    return new FlushCommand(DatabaseSet.of(database), false, KvLimits.FLUSH_EVENTS_MAX, true);
+  }
+
+  private int mode() {
+    return (whole ? WHOLE : 0) | (ifRedisAlone ? IF_REDIS_ALONE : 0);
   }
 
   /**
@@ -42,7 +62,8 @@ public record FlushCommand(DatabaseSet databases, boolean ifRedisAlone, int even
    */
   public FlushCommand shared(long keys, long allKeys, int groups) {
     long spare = eventsMax - allKeys;
-    return new FlushCommand(databases, ifRedisAlone, spare < 0 ? 0 : (int) (keys + spare / groups));
+    return new FlushCommand(
+        databases, ifRedisAlone, spare < 0 ? 0 : (int) (keys + spare / groups), whole);
   }
 
   /**

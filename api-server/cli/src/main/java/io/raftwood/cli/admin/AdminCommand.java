@@ -52,7 +52,9 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new AdminCacheCommand(streams))
         .addSubcommand(new GuardCommand())
         .addSubcommand(new HashTagsCommand())
-        .addSubcommand(new DatabasesCommand())
+        .addSubcommand(
+            new CommandLine(new DatabasesCommand())
+                .addSubcommand(new DatabaseFlushCommand(streams)))
         .addSubcommand(new AdminConfigCommand())
         .addSubcommand(new LogLevelCommand())
         .addSubcommand(new SlowLogCommand())

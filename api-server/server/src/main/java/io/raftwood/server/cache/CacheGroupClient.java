@@ -34,7 +34,7 @@ public record CacheGroupClient(RequestRouter router, ClusterDirectory cluster)
   }
 
   /** The present epoch's group. */
-  Optional<String> group() {
+  public Optional<String> group() {
     return cluster.map().stream()
         .map(ClusterMap::cache)
         .flatMap(cache -> cache.groups().stream())

@@ -82,7 +82,7 @@ public enum Outcome {
   /** The slot table breaks a rule; the detail says which. */
   INVALID_TABLE,
 
-  /** The change of nodes, placement or leadership cannot be made; the detail says why. */
+  /** A change of nodes, placement or leadership, or a flush, is refused; the detail says why. */
   CHANGE_REFUSED,
 
   /** Another change of the same groups is in progress; the detail names one. */
@@ -161,6 +161,8 @@ public enum Outcome {
   LEVEL_TOO_LOW,
   /** The command may or may not take effect. */
   OUTCOME_UNKNOWN,
+  /** A flush has removed only a part, and may be repeated for the rest; the detail says why. */
+  PARTIAL,
   /** The node is not ready to serve. */
   NOT_READY,
   /** No such path. */

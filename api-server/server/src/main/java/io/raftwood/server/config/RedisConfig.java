@@ -127,8 +127,9 @@ public record RedisConfig(SettingValues values) {
           "redis.allow-flush",
           SettingTypes.optionalFlag(),
           "",
-          "Whether FLUSHDB and FLUSHALL may delete keys. If unset, only FLUSHDB of databases 1 to 15"
-              + " may, and of database 0 while it cannot hold keys of HTTP clients.");
+          "Whether FLUSHDB, FLUSHALL and POST /db/N/flush may delete data. If unset, databases 1 to"
+              + " 15 may be flushed, and database 0 by FLUSHDB while it cannot hold keys of HTTP"
+              + " clients.");
 
   public static final Setting<Long> WORK_MAX =
       SECTION.add(

@@ -46,6 +46,7 @@ import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.http.hustdb.CompareHandler;
+import io.raftwood.server.http.hustdb.FlushHandler;
 import io.raftwood.server.http.hustdb.HashHandler;
 import io.raftwood.server.http.hustdb.InfoHandler;
 import io.raftwood.server.http.hustdb.KvHandler;
@@ -112,7 +113,8 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         concat(
             new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes(),
             new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
-    return concat(calls, checkingDatabase(batches));
+    List<Route> flush = new FlushHandler(stores.redis(), stores.cache()).routes();
+    return concat(calls, checkingDatabase(concat(batches, flush)));
   }
 
   /** Strict mode ignores unknown parameters where the original does. */

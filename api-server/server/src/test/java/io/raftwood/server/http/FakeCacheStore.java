@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 final class FakeCacheStore implements GroupClient {
   private final CacheMachine machine = new CacheMachine(new CacheActivity(10));
   private final InMemoryTablet tablet = new InMemoryTablet("cache-0-e1");
+  volatile boolean off;
   private Optional<RuntimeException> failure = Optional.empty();
   private List<String> lagging = List.of();
   private long clockMillis = 1_700_000_000_000L;

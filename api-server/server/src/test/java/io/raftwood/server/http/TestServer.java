@@ -71,7 +71,8 @@ public final class TestServer implements AutoCloseable {
                     _ ->
                         new DatabaseStores(
                             store, new ReplicatedCompareStore(groups, divergences), groups, trees),
-                    new CacheService(new ReplicatedCacheStore(cache), cache::lagging),
+                    new CacheService(
+                        new ReplicatedCacheStore(cache), cache::lagging, () -> cache.off),
                     backups.backups(),
                     () -> bundle,
                     (owner, transaction, options) -> {

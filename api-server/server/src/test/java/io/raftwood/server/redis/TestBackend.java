@@ -114,5 +114,11 @@ public final class TestBackend {
         List<RedisCommand> run, RequestOptions options) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
+
+    @Override
+    public CompletableFuture<Replicated<RedisReply>> flushWhole(
+        int database, RequestOptions options) {
+      throw new AssertionError("no Redis client asks for it");
+    }
   }
 }

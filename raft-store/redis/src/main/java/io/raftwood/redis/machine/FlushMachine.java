@@ -2,9 +2,12 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.object.DatabaseFlush;
 import io.raftwood.kv.row.Databases;
 import io.raftwood.kv.row.SharedMark;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.apply.Position;
@@ -40,6 +43,9 @@ public final class FlushMachine implements Machine {
     }
     long index = entryIndex(context.batch());
     for (int database : command.databases().numbers()) {
+      if (command.whole()) {
+        flush.removeTablesAndTrees(database);
+      }
       if (!flush.run(database)) {
         return result(Status.UNFINISHED, index);
       }
@@ -93,7 +99,20 @@ public final class FlushMachine implements Machine {
   /** Databases differ in size. */
   @Override
   public int kind(Bytes payload) {
-    return FlushCommand.LAYOUT.decode(payload).databases().bits();
+    FlushCommand command = FlushCommand.LAYOUT.decode(payload);
+    return (command.whole() ? 1 << KvLimits.DATABASES : 0) | command.databases().bits();
+  }
+
+  @Override
+  public int commandLevel(Bytes command) {
+    return queryLevel(command);
+  }
+
+  @Override
+  public int queryLevel(Bytes query) {
+    return FlushCommand.LAYOUT.decode(query).whole()
+        ? Feature.HTTP_DATABASES.level()
+        : FeatureLevel.FIRST;
   }
 
   @Override

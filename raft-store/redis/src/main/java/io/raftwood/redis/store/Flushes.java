@@ -7,6 +7,7 @@ import io.raftwood.raft.FlushReport;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RetryKeys;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.FlushCommand;
@@ -29,6 +30,7 @@ final class Flushes {
   private final GroupClient client;
   private final KvGroups groups;
   private final IntPredicate mayFlush;
+  private final RetryKeys retryKeys = new RetryKeys();
   private volatile Deadline nextWarning = Deadline.after(Duration.ZERO);
 
   Flushes(GroupClient client, KvGroups groups, IntPredicate mayFlush) {
@@ -44,6 +46,17 @@ final class Flushes {
                 .run(options)
                 .thenApply(outcome -> completed(command, outcome, options)))
         .orElseGet(() -> ReplicatedRedisStore.replied(RedisErrors.flushRefusal(databases.get(0))));
+  }
+
+  /** See {@link GroupStore#flushWhole}. */
+  CompletableFuture<Replicated<RedisReply>> runWhole(int database, RequestOptions options) {
+    if (!mayFlush.test(database)) {
+      return ReplicatedRedisStore.replied(RedisErrors.flushRefusal(database));
+    }
+    FlushCommand command = FlushCommand.ofWhole(database);
+    return new ClusterFlush(new KeyedWrites(client, retryKeys), groups, command)
+        .run(options)
+        .thenApply(outcome -> completed(command, outcome, options));
   }
 
   /** Reports the flushes of a script or transaction that was sent to the group of {@code key}. */

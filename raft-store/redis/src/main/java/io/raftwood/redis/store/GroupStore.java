@@ -28,4 +28,10 @@ public interface GroupStore extends RedisStore {
    */
   CompletableFuture<Optional<List<RedisReply>>> executeRun(
       List<RedisCommand> run, RequestOptions options);
+
+  /**
+   * Like {@code FLUSHDB} of {@code database}, 1 to 15, but also removes its tables and trees.
+   * Replies and fails as that command does.
+   */
+  CompletableFuture<Replicated<RedisReply>> flushWhole(int database, RequestOptions options);
 }

@@ -228,6 +228,12 @@ public final class ReplicatedRedisStore implements GroupStore {
     return new KeyListing(database, database, options.alone(), memory).reply(plain);
   }
 
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> flushWhole(
+      int database, RequestOptions options) {
+    return groups.groups().isEmpty() ? withoutMap() : flushes.runWhole(database, options);
+  }
+
   private static CompletableFuture<Replicated<RedisReply>> withoutMap() {
     return CompletableFuture.failedFuture(
         new GroupUnavailableException("this node does not know the cluster map yet"));

@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Removes all strings and objects of databases, for one command. A database keeps its object
- * counter, the marks of its receipts, its sweep, and its tables and trees.
+ * counter, the marks of its receipts, its sweep, and its tables and trees unless {@link
+ * #removeTablesAndTrees} comes first.
  */
 public final class DatabaseFlush {
   /** So many rows are deleted one by one: thousands of range tombstones would slow every read. */
@@ -58,6 +60,21 @@ public final class DatabaseFlush {
           Keyspace.KV.range(),
           Keyspace.KV_BY_NAME.range(),
           new KeyRange(ObjectKeys.heads(SlotRange.ALL).from(), Keyspace.ELEMENT.range().to()));
+
+  /** With the trees' rows go their pending purges. */
+  private static final List<KeyRange> TABLES_AND_TREES =
+      List.of(
+          new KeyRange(Keyspace.HASH.range().from(), Keyspace.SORTED_SET.range().to()),
+          Keyspace.TREE.range(),
+          new KeyRange(Keyspace.HASH_BY_NAME.range().from(), Keyspace.SET_BY_NAME.range().to()));
+
+  private static final List<ChangeKind> WATCHED =
+      List.of(
+          ChangeKind.KEY,
+          ChangeKind.HASH_FIELD,
+          ChangeKind.SET_MEMBER,
+          ChangeKind.SORTED_SET_MEMBER,
+          ChangeKind.TREE);
 
   private final ApplyContext group;
   private final FlushedKeys flushed;
@@ -95,6 +112,23 @@ public final class DatabaseFlush {
     }
     group.budget().take(bytes);
     return bytes <= SPARED_BYTES_MAX;
+  }
+
+  /**
+   * Removes the tables and trees of the database {@code number}, 1 to 15, and tells the watchers of
+   * every kind that all is gone. {@link #run} must follow in the same command: it then removes the
+   * whole expiry index, and needs no pages.
+   */
+  public void removeTablesAndTrees(int number) {
+    ApplyContext database = Databases.in(number, group);
+    for (ChangeKind kind : WATCHED) {
+      database.changes().removed(ChangeTarget.whole(kind, Bytes.EMPTY), ChangeType.DELETED, 0);
+    }
+    if (Catalogue.exists(database.batch())) {
+      Consumer<KeyRange> deleter = range -> delete(database.batch(), range, true);
+      Catalogues.clearTablesAndTrees(database.batch(), deleter);
+      TABLES_AND_TREES.forEach(deleter);
+    }
   }
 
   /**

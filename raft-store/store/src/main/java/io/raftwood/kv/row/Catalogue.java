@@ -254,6 +254,12 @@ public final class Catalogue {
     }
   }
 
+  /** Counts only keys and objects any more. */
+  static void clearTablesAndTrees(StorageBatch batch) {
+    Sums old = sums(batch);
+    writeTotals(batch, new Sums(old.keys(), KvStats.ZERO, old.objects()));
+  }
+
   /** Replaces the totals of {@code to}. A database that was used keeps its row. */
   static void moveTotals(StorageBatch from, StorageBatch to) {
     if (exists(to)) {

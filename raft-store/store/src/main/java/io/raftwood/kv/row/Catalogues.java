@@ -16,7 +16,9 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageView;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Selects the {@link Catalogue} that counts a row. While a group prepares a split, each half has
@@ -75,6 +77,15 @@ public final class Catalogues {
       Catalogue.clearKeys(half(context, ownership.cut() - 1));
       Catalogue.clearKeys(half(context, ownership.cut()));
     }
+  }
+
+  /**
+   * All tables and trees of the database are being removed, and then its keys. The catalogues of
+   * halves go whole: one without rows counts nothing.
+   */
+  public static void clearTablesAndTrees(StorageBatch database, Consumer<KeyRange> deleter) {
+    List.of(Catalogue.TABLES, KeyRange.prefix(HALVES), TreeSize.ROWS).forEach(deleter);
+    Catalogue.clearTablesAndTrees(database);
   }
 
   /** The record {@code id} was added, removed or resized. */

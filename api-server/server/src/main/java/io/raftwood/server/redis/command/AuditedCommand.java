@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 public final class AuditedCommand {
   private static final String OK = Outcome.OK.token();
   private static final String UNKNOWN = Outcome.OUTCOME_UNKNOWN.token();
-  private static final String PARTIAL = "partial";
+  private static final String PARTIAL = Outcome.PARTIAL.token();
   private static final String REFUSED = "refused";
   private static final String SYNC = "sync";
   private static final Map<String, Outcome> DENIALS =
