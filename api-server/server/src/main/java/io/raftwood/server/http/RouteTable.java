@@ -44,7 +44,9 @@ import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.console.ConsoleFiles;
 import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
+import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.http.hustdb.CompareHandler;
+import io.raftwood.server.http.hustdb.FlushHandler;
 import io.raftwood.server.http.hustdb.HashHandler;
 import io.raftwood.server.http.hustdb.InfoHandler;
 import io.raftwood.server.http.hustdb.KvHandler;
@@ -105,14 +107,14 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
 
   private List<Route> data(int database, OutcomeTable table, HttpMetrics metrics) {
     DatabaseStores own = stores.databases().apply(database);
-    List<Route> calls =
-        checkingDatabase(concat(records(own), trees(own), database == 0 ? cache() : List.of()));
+    List<Route> calls = checkingDatabase(concat(records(own), trees(own), cache(database)));
     BooleanSupplier crowded = () -> !shared.replies().hasCapacity(1);
     List<Route> batches =
         concat(
             new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes(),
             new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
-    return concat(calls, checkingDatabase(batches));
+    List<Route> flush = new FlushHandler(stores.redis(), stores.cache()).routes();
+    return concat(calls, checkingDatabase(concat(batches, flush)));
   }
 
   /** Strict mode ignores unknown parameters where the original does. */
@@ -148,9 +150,9 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new TreeLoadHandler(requests).routes());
   }
 
-  private List<Route> cache() {
-    return new CacheHandler(new CacheRequests(stores.cache(), shared.settings().dialect()))
-        .routes();
+  private List<Route> cache(int database) {
+    CacheService own = stores.cache().in(database);
+    return new CacheHandler(new CacheRequests(own, shared.settings().dialect())).routes();
   }
 
   private List<Route> watches(PrometheusRegistry registry) {
