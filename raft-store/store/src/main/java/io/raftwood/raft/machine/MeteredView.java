@@ -35,6 +35,11 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
     return new MeteredView(view.within(prefix), account);
   }
 
+  @Override
+  public StorageView unprefixed() {
+    return new MeteredView(view.unprefixed(), account);
+  }
+
   void charge(int keyBytes, int valueBytes) {
     account.row(keyBytes, valueBytes);
     // A command may keep every row for its reply, and encode it there.
