@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cache.ReplicatedCacheStore;
 import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
@@ -70,7 +71,8 @@ public final class TestServer implements AutoCloseable {
                     _ ->
                         new DatabaseStores(
                             store, new ReplicatedCompareStore(groups, divergences), groups, trees),
-                    new CacheService(cache, cache::lagging),
+                    new CacheService(
+                        new ReplicatedCacheStore(cache), cache::lagging, () -> cache.off),
                     backups.backups(),
                     () -> bundle,
                     (owner, transaction, options) -> {
@@ -163,6 +165,11 @@ public final class TestServer implements AutoCloseable {
 
   public Collection<Route> routes() {
     return endpoint.routes().plain().all();
+  }
+
+  /** How many watch records. */
+  public int watchers() {
+    return changes.watchers();
   }
 
   /** What ports of other protocols share. */

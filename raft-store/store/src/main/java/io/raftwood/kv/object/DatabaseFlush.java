@@ -19,6 +19,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
+import io.raftwood.raft.apply.WatchMark;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
@@ -29,10 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Removes all strings and objects of databases, for one command. A database keeps its object
- * counter, the marks of its receipts, its sweep, and its tables and trees.
+ * counter, the marks of its receipts, its sweep, and its tables and trees unless {@link
+ * #removeTablesAndTrees} comes first.
  */
 public final class DatabaseFlush {
   /** So many rows are deleted one by one: thousands of range tombstones would slow every read. */
@@ -58,6 +61,21 @@ public final class DatabaseFlush {
           Keyspace.KV.range(),
           Keyspace.KV_BY_NAME.range(),
           new KeyRange(ObjectKeys.heads(SlotRange.ALL).from(), Keyspace.ELEMENT.range().to()));
+
+  /** With the trees' rows go their pending purges. */
+  private static final List<KeyRange> TABLES_AND_TREES =
+      List.of(
+          new KeyRange(Keyspace.HASH.range().from(), Keyspace.SORTED_SET.range().to()),
+          Keyspace.TREE.range(),
+          new KeyRange(Keyspace.HASH_BY_NAME.range().from(), Keyspace.SET_BY_NAME.range().to()));
+
+  private static final List<ChangeKind> WATCHED =
+      List.of(
+          ChangeKind.KEY,
+          ChangeKind.HASH_FIELD,
+          ChangeKind.SET_MEMBER,
+          ChangeKind.SORTED_SET_MEMBER,
+          ChangeKind.TREE);
 
   private final ApplyContext group;
   private final FlushedKeys flushed;
@@ -98,6 +116,23 @@ public final class DatabaseFlush {
   }
 
   /**
+   * Removes the tables and trees of the database {@code number}, 1 to 15, and tells the watchers of
+   * every kind that all is gone. {@link #run} must follow in the same command: it then removes the
+   * whole expiry index, and needs no pages.
+   */
+  public void removeTablesAndTrees(int number) {
+    ApplyContext database = Databases.in(number, group);
+    for (ChangeKind kind : WATCHED) {
+      database.changes().removed(ChangeTarget.whole(kind, Bytes.EMPTY), ChangeType.DELETED, 0);
+    }
+    if (Catalogue.exists(database.batch())) {
+      Consumer<KeyRange> deleter = range -> delete(database.batch(), range, true);
+      Catalogues.clearTablesAndTrees(database.batch(), deleter);
+      TABLES_AND_TREES.forEach(deleter);
+    }
+  }
+
+  /**
    * Empties the database {@code number}.
    *
    * @return false if it has removed only a page of keys. Beside tables, each key has to leave their
@@ -111,7 +146,8 @@ public final class DatabaseFlush {
     boolean besideTables = hasTables(database);
     // Pages report every key too, and might never shrink the database to the group's share.
     FlushedKeys lister = besideTables ? unshared : flushed;
-    Optional<List<FlushedKeys.Key>> keys = lister.list(database, number == 0 || besideTables);
+    Optional<List<FlushedKeys.Key>> keys =
+        lister.list(database, besideTables || WatchMark.isSet(group, number));
     if (keys.isPresent()) {
       keys.get().forEach(key -> forget(database, key, besideTables));
     } else if (besideTables) {
