@@ -1,5 +1,6 @@
 package io.raftwood.cli;
 
+import io.raftwood.cli.client.DatabaseOption;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -48,7 +49,8 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     }
     String command = option.command().qualifiedName("_");
     if (command.matches("raftwood_(kv|tree|cluster).*") && !OF_CALLS.contains(name)) {
-      return null;
+      // The shell passes on its database under a name that is no variable's.
+      return name.equals(DatabaseOption.NAME) ? environment.get(name) : null;
     }
     boolean ofDev = command.startsWith("raftwood_dev");
     String variable = variable(ofDev ? "RAFTWOOD_DEV_" : "RAFTWOOD_", option);

@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.client.ConnectionOptions;
+import io.raftwood.cli.client.DatabaseOption;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
@@ -63,6 +64,8 @@ final class KvShellCommand implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable")
   @Mixin
   private ConnectionOptions connection;
+
+  @Mixin private DatabaseOption database;
 
   @Option(
       names = {"-o", "--output"},
@@ -195,6 +198,7 @@ final class KvShellCommand implements Callable<Integer> {
             String.join(",", option.originalStringValues()));
       }
     }
+    database.given().ifPresent(value -> environment.put(DatabaseOption.NAME, value.toString()));
     output.ifPresent(value -> environment.put("RAFTWOOD_OUTPUT", value));
     timeout.ifPresent(value -> environment.put("RAFTWOOD_TIMEOUT", value.toString()));
     return environment;

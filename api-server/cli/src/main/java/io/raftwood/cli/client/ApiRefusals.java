@@ -19,6 +19,24 @@ public interface ApiRefusals {
         + ": it runs an older version; choose another node with --endpoints";
   }
 
+  /** The message for an error that records and trees have in common. */
+  static String ofData(ApiRequest request, ApiResponse reply) {
+    String detail = reply.error().substring(reply.error().indexOf(':') + 1);
+    return switch (reply.errorToken()) {
+      case "level-too-low" ->
+          "not available until the whole cluster is upgraded: "
+              + detail
+              + "; 'raftwood admin level' says what is missing";
+      case "wrong-database" ->
+          "the node refuses this database: " + detail + "; see --db and --user";
+      case "database-full" ->
+          "the database is at its limit, nothing was changed: delete data, or raise the limit with"
+              + " 'raftwood admin databases limit'";
+      case "unknown-path" -> unknownPath(request, reply);
+      default -> unexplained(request, reply);
+    };
+  }
+
   /** The message for any other error. */
   static String unexplained(ApiRequest request, ApiResponse reply) {
     return reply.endpoint()

@@ -88,6 +88,16 @@ public record ApiRequest(
     return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry, writes);
   }
 
+  /**
+   * This request for {@code database}. Redis' endpoints keep their path: their parameter {@code db}
+   * chooses, which older nodes know too.
+   */
+  public ApiRequest in(int database) {
+    String there = database == 0 || path.startsWith("/redis") ? path : "/db/" + database + path;
+    return new ApiRequest(
+        target.in(database), method, there, query, body, type, idempotencyKey, retry, writes);
+  }
+
   public ApiRequest withRetry(Retry policy) {
     return new ApiRequest(target, method, path, query, body, type, idempotencyKey, policy, writes);
   }

@@ -27,6 +27,7 @@ public final class CommandSession {
   private final Results results;
   private final PrintWriter err;
   private final DataFailover policy;
+  private final int database;
   private boolean warned;
 
   /** Connects as {@code options} specify; warnings go to {@code err}. */
@@ -34,6 +35,7 @@ public final class CommandSession {
       RequestFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
     boolean terminal = streams.terminal().getAsBoolean();
     this.policy = new DataFailover(Duration.ofSeconds(options.timeoutSeconds()), refusals);
+    this.database = options.database();
     this.http = new NodeClient(options.identity());
     this.endpoints = options.endpoints();
     this.client = clientOf(endpoints);
@@ -42,9 +44,14 @@ public final class CommandSession {
     this.err = err;
   }
 
+  /** The database of {@link #send} and {@link #sendOnce}. */
+  public int database() {
+    return database;
+  }
+
   /** Returns the successful response, and warns once about stale reads. */
   public ApiResponse send(ApiRequest request) {
-    ApiResponse reply = client.send(request);
+    ApiResponse reply = client.send(request.in(database));
     if (reply.stale() && !warned) {
       warn(STALE);
       warned = true;
@@ -57,7 +64,7 @@ public final class CommandSession {
     if (warned) {
       throw new CommandFailedException(ExitCode.UNAVAILABLE, "there is no leader");
     }
-    return client.sendOnce(request);
+    return client.sendOnce(request.in(database));
   }
 
   /** The cluster's status from the node with the most complete view. */

@@ -1,6 +1,7 @@
 package io.raftwood.cli.client;
 
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -22,5 +23,9 @@ public class ConnectionOptions {
 
   public Identity identity() {
     return credentials.identity();
+  }
+
+  Optional<Integer> databaseOfLogin() {
+    return credentials.database();
   }
 }

@@ -69,6 +69,13 @@ public final class CredentialOptions {
     return new Identity(user.flatMap(name -> header(name, encryption)), encryption);
   }
 
+  /** The database of a login such as {@code shop+3}. */
+  Optional<Integer> database() {
+    return user.filter(name -> name.matches(".*\\+[0-9]{1,9}"))
+        .map(name -> Integer.parseInt(name.substring(name.lastIndexOf('+') + 1)))
+        .map(number -> DatabaseOption.checked("--user", number));
+  }
+
   /** The identity in the variables of user and password, for commands without these options. */
   public static Identity ofVariables(Map<String, String> variables) {
     Optional<String> authorization =

@@ -18,6 +18,9 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
   /** Nodes check this before the idempotency key, so it settles no earlier attempt. */
   private static final String DISK_FULL = "disk-full";
 
+  /** A write that this refuses may have been applied at an earlier attempt too. */
+  private static final String DATABASE_FULL = "database-full";
+
   /** It may strike after the commit, and a retry would only repeat it. */
   private static final String DEFECT = "internal-fault";
 
@@ -28,7 +31,8 @@ record DataFailover(Duration timeout, ApiRefusals refusals) implements FailoverP
 
   @Override
   public boolean isDefinite(ApiResponse reply, boolean mayBeDone) {
-    return !PASSING.contains(reason(reply)) && !(mayBeDone && reply.error().equals(DISK_FULL));
+    boolean full = reply.error().equals(DISK_FULL) || reply.errorToken().equals(DATABASE_FULL);
+    return !PASSING.contains(reason(reply)) && !(mayBeDone && full);
   }
 
   @Override

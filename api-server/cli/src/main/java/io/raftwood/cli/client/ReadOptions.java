@@ -4,7 +4,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Options of every command that reads with a choice of consistency. */
-public class ReadOptions extends RequestFlags {
+public class ReadOptions extends DataFlags {
   @Option(
       names = "--consistency",
       description =

@@ -44,6 +44,11 @@ public class RequestFlags extends ConnectionOptions {
     return ApiRequest.read(path, target);
   }
 
+  /** The database to which a {@link CommandSession} sends the requests. */
+  public int database() {
+    return 0;
+  }
+
   public int timeoutSeconds() {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_MAX) {
       throw CommandFailedException.usage("--timeout: " + timeoutSeconds + " is not within 1..300");

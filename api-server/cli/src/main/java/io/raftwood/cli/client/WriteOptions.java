@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Options of every command that changes something, in one request. */
-public class WriteOptions extends RequestFlags {
+public class WriteOptions extends DataFlags {
   private static final int RANDOM_KEY_BYTES = 16;
 
   @Option(

@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.LazySubcommands;
@@ -113,7 +113,7 @@ final class CacheHashCommand extends RecordCommands {
         .printValue();
   }
 
-  private RecordRequest request(RequestFlags options, String path, String table, String field) {
+  private RecordRequest request(DataFlags options, String path, String table, String field) {
     return session(options)
         .request(path, RecordRef.cachedField(table, options.bytes(FIELD, field)));
   }

@@ -30,8 +30,11 @@ final class CacheRefusals implements ApiRefusals {
             ExitCode.FAILED,
             reply.error(),
             target.text()
-                + ": the cache holds the other kind under that name: read keys with 'raftwood kv"
-                + " cache get', and hash fields with 'raftwood kv cache hash get'");
+                + ": the cache holds the other kind under that name: read keys with '"
+                + target.command("raftwood kv cache get")
+                + "', and hash fields with '"
+                + target.command("raftwood kv cache hash get")
+                + "'");
       case "not-a-number":
         return new CommandFailedException(
             ExitCode.FAILED,

@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.StandardStreams;
@@ -57,7 +57,7 @@ final class HashCommand extends RecordCommands {
           "Compares FIELD on two replicas and prints its value. Exit code 8, and both copies, if"
               + " they differ.")
   int get2(
-      @Mixin RequestFlags options,
+      @Mixin DataFlags options,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
     return request(options, "/hget2", table, field).printComparison(true);
@@ -149,7 +149,7 @@ final class HashCommand extends RecordCommands {
         record -> KvCli.keyed(record, "field", values));
   }
 
-  private RecordRequest request(RequestFlags options, String path, String table, String field) {
+  private RecordRequest request(DataFlags options, String path, String table, String field) {
     return session(options).request(path, RecordRef.field(table, options.bytes(FIELD, field)));
   }
 }

@@ -6,7 +6,7 @@ import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -61,7 +61,7 @@ final class KvBatch implements Callable<Integer> {
 
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private RequestFlags options;
+  @Mixin private DataFlags options;
 
   @Option(
       names = "--atomic",

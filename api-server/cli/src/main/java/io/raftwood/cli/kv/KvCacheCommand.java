@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.LazySubcommands;
@@ -140,7 +140,7 @@ final class KvCacheCommand extends RecordCommands {
     return request(options, "/cache/persist", key).printOk();
   }
 
-  private RecordRequest request(RequestFlags options, String path, String key) {
+  private RecordRequest request(DataFlags options, String path, String key) {
     return session(options).request(path, RecordRef.cachedKey(options.bytes(KEY, key)));
   }
 }

@@ -1,8 +1,9 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Parameters;
       "  raftwood kv zset add board ann 60 && raftwood kv zset range board --rank 0:10",
       "  raftwood kv cache put session:7 ada --ttl 30m",
       "  raftwood kv redis keys --type hash        what Redis clients have stored",
+      "  raftwood kv get greeting --db 3           in database 3",
       "  raftwood kv COMMAND --help                help for one command",
       "",
       "Exit codes:",
@@ -99,7 +101,7 @@ public final class KvCli extends RecordCommands {
         "Replication lag does not count as a difference."
       },
       footer = {"", "Exit codes: 7 if there is no such key, 8 if the copies differ."})
-  int get2(@Mixin RequestFlags options, @Parameters(paramLabel = KEY) String key) {
+  int get2(@Mixin DataFlags options, @Parameters(paramLabel = KEY) String key) {
     return send(options, "/get2", key, request -> request.printComparison(true));
   }
 
@@ -160,7 +162,9 @@ public final class KvCli extends RecordCommands {
     }
     if (objects) {
       throw CommandFailedException.usage(
-          "--objects needs --prefix; 'raftwood kv redis del KEY' deletes one object");
+          "--objects needs --prefix; '"
+              + Target.command("raftwood kv redis del KEY", options.database())
+              + "' deletes one object");
     }
     if (keys.isEmpty()) {
       throw CommandFailedException.usage("give a KEY, or --prefix P");
@@ -176,7 +180,7 @@ public final class KvCli extends RecordCommands {
   private int deleteAll(ChangeOptions options, PrefixOptions many, boolean objects) {
     KvSession session = session(options);
     PrefixDeletion records = new PrefixDeletion(session, many.keys(options), "del", "key");
-    RedisKeys keys = new RedisKeys(session::send, 0);
+    RedisKeys keys = new RedisKeys(session::send, session.database());
     Bytes pattern = RedisKeys.beginningWith(many.start(options));
     if (objects) {
       return records.run(
@@ -288,14 +292,13 @@ public final class KvCli extends RecordCommands {
         "Exit codes: 3 if a node did not respond, 7 if no node has TABLE."
       })
   int stat(
-      @Mixin RequestFlags options,
+      @Mixin DataFlags options,
       @Option(names = "--tables", description = "Include every table.") boolean tables,
       @Parameters(paramLabel = TABLE, arity = "0..1") Optional<String> table) {
     return new Statistics(session(options)).print(table.map(TableName::checked), tables);
   }
 
-  private int send(
-      RequestFlags options, String path, String key, ToIntFunction<RecordRequest> print) {
+  private int send(DataFlags options, String path, String key, ToIntFunction<RecordRequest> print) {
     Bytes name = options.bytes(KEY, key);
     KvSession session = session(options);
     RecordRequest request = session.request(path, RecordRef.key(name));

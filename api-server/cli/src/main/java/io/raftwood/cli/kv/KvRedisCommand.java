@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
       "Exit codes: see 'raftwood kv --help'."
     })
 final class KvRedisCommand extends RecordCommands {
-  private static final int DATABASE_MAX = 15;
 
   /** The types of Redis, as {@code TYPE} calls them, or shorter. */
   enum Type {
@@ -56,12 +55,6 @@ final class KvRedisCommand extends RecordCommands {
     }
   }
 
-  /** Options of these commands. */
-  static final class DatabaseOptions extends RequestFlags {
-    @Option(names = "--db", paramLabel = "N", description = "The database, 0..15 (default: 0).")
-    private int database;
-  }
-
   KvRedisCommand(StandardStreams streams) {
     super(streams, new KvRefusals());
   }
@@ -72,7 +65,7 @@ final class KvRedisCommand extends RecordCommands {
       description = "Lists keys in no particular order, with type, size and remaining seconds.",
       footer = {"", "The size is the number of elements, or the bytes of a string."})
   int keys(
-      @Mixin DatabaseOptions options,
+      @Mixin DataFlags options,
       @Option(names = "--prefix", paramLabel = "P", description = "Only keys that begin with P.")
           Optional<String> prefix,
       @Option(
@@ -95,7 +88,7 @@ final class KvRedisCommand extends RecordCommands {
             .orElseGet(() -> RedisKeys.beginningWith(options.anyBytes(prefix.orElse(""))));
     KvSession session = session(options);
     long[] left = {limit.most()};
-    database(session, options)
+    database(session)
         .scan(
             pattern,
             type.map(Type::token).orElse(""),
@@ -134,13 +127,13 @@ final class KvRedisCommand extends RecordCommands {
         "Exit codes: 7 if there is no such key, 1 if a list or sorted set changed between pages."
       })
   int get(
-      @Mixin DatabaseOptions options,
+      @Mixin DataFlags options,
       @Parameters(paramLabel = KEY) String key,
       @Mixin LimitOption limit) {
     Bytes name = options.bytes(KEY, key);
     long left = limit.most();
     KvSession session = session(options);
-    RedisKeys keys = database(session, options);
+    RedisKeys keys = database(session);
     RedisKeys.Key found = keys.describe(name).orElseThrow(() -> missing(name, options));
     if (found.type().equals(Type.string.name())) {
       if (RedisKeys.checked(keys.read(List.of(Bytes.utf8("GET"), name)))
@@ -167,18 +160,22 @@ final class KvRedisCommand extends RecordCommands {
       description = "Deletes each KEY, whatever its type, and prints how many existed.",
       footer = {"", "Exit code 7 if any of the keys did not exist."})
   int del(
-      @Mixin DatabaseOptions options,
+      @Mixin DataFlags options,
       @Mixin PrefixOptions many,
       @Parameters(paramLabel = KEY, arity = "0..*") List<String> given) {
     if (many.isGiven() == (given != null)) {
       throw CommandFailedException.usage("give either a KEY or --prefix P");
     }
     KvSession session = session(options);
-    RedisKeys keys = database(session, options);
+    RedisKeys keys = database(session);
     if (many.isGiven()) {
       Bytes pattern = RedisKeys.beginningWith(many.start(options));
       long count = keys.count(pattern, "");
-      many.confirm(session, count, KvTarget.keysWith(many.start(options)).text(), streams.in());
+      many.confirm(
+          session,
+          count,
+          KvTarget.keysWith(many.start(options)).in(session.database()).text(),
+          streams.in());
       return session.total("deleted", count == 0 ? 0 : keys.deleteAll(pattern, ""));
     }
     List<Bytes> names = given.stream().map(key -> options.bytes(KEY, key)).distinct().toList();
@@ -187,11 +184,8 @@ final class KvRedisCommand extends RecordCommands {
     return deleted == names.size() ? ExitCode.OK : ExitCode.NOT_FOUND;
   }
 
-  private static RedisKeys database(KvSession session, DatabaseOptions options) {
-    if (options.database < 0 || options.database > DATABASE_MAX) {
-      throw CommandFailedException.usage("--db: " + options.database + " is not within 0..15");
-    }
-    return new RedisKeys(session::send, options.database);
+  private static RedisKeys database(KvSession session) {
+    return new RedisKeys(session::send, session.database());
   }
 
   private static CommandFailedException newer(String type) {
@@ -199,11 +193,11 @@ final class KvRedisCommand extends RecordCommands {
         ExitCode.FAILED, "this version cannot show a " + type + ": use that of the nodes");
   }
 
-  private static CommandFailedException missing(Bytes name, DatabaseOptions options) {
+  private static CommandFailedException missing(Bytes name, DataFlags options) {
     return new CommandFailedException(
         ExitCode.NOT_FOUND,
         "not-found",
         "key %1$s does not exist in database %2$d; 'raftwood kv redis keys --db %2$d' shows what exists"
-            .formatted(Target.quoted(name), options.database));
+            .formatted(Target.quoted(name), options.database()));
   }
 }

@@ -70,7 +70,9 @@ final class KvRefusals implements ApiRefusals {
   private static String text(ApiRequest request, ApiResponse reply, String token, String detail) {
     switch (token) {
       case "wrong-kind":
-        return "the table holds records of another kind; 'raftwood kv stat --tables' shows kinds";
+        return "the table holds records of another kind; '"
+            + request.target().command("raftwood kv stat --tables")
+            + "' shows kinds";
       case "not-a-number":
         return "the value is not an integer, nothing was changed; check it with '"
             + request.target().reading()
@@ -84,12 +86,8 @@ final class KvRefusals implements ApiRefusals {
         return "too long for the node: " + limit(detail) + "; docs/api/hustdb.md has the limits";
       case "missing-parameter", "malformed-parameter", "duplicate-parameter", "empty-range":
         return "the node does not accept " + detail + " (" + reply.error() + "); see --help";
-      case "level-too-low":
-        return "not available until the whole cluster is upgraded: " + detail;
-      case "unknown-path":
-        return ApiRefusals.unknownPath(request, reply);
       default:
-        return ApiRefusals.unexplained(request, reply);
+        return ApiRefusals.ofData(request, reply);
     }
   }
 

@@ -5,7 +5,7 @@ import io.raftwood.cli.client.ApiRefusals;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
@@ -19,10 +19,10 @@ import java.util.function.Function;
  * the exit code and throw {@link CommandFailedException}. Not thread-safe.
  */
 final class KvSession {
-  private final RequestFlags options;
+  private final DataFlags options;
   private final CommandSession call;
 
-  KvSession(RequestFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
+  KvSession(DataFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
     this.options = options;
     this.call = new CommandSession(options, streams, err, refusals);
   }
@@ -30,6 +30,10 @@ final class KvSession {
   RecordRequest request(String path, RecordRef record) {
     ApiRequest request = options.request(path, record.target());
     return new RecordRequest(call, record.parameters().apply(request), record.cells());
+  }
+
+  int database() {
+    return call.database();
   }
 
   /** Returns the successful response. */

@@ -3,7 +3,7 @@ package io.raftwood.cli.kv;
 import com.alibaba.fastjson2.JSONException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ResponseStream;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
 final class KvWatch implements Callable<Integer> {
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private RequestFlags options;
+  @Mixin private DataFlags options;
 
   @Parameters(paramLabel = "KEY", arity = "0..1", description = "Watch only this key.")
   private Optional<String> key = Optional.empty();
@@ -67,14 +67,8 @@ final class KvWatch implements Callable<Integer> {
       paramLabel = "KIND",
       description =
           "One of: key, hash, set, zset, tree, cache; or object, for Redis keys of any type"
-              + " (default: all but cache and object).")
+              + " and, without --db, of all databases (default: all but cache and object).")
   private Optional<String> kind = Optional.empty();
-
-  @Option(
-      names = "--db",
-      paramLabel = "N",
-      description = "With --kind object: only the Redis database N (default: all).")
-  private Optional<Integer> database = Optional.empty();
 
   @Option(
       names = "--from",
@@ -139,11 +133,13 @@ final class KvWatch implements Callable<Integer> {
     if (table.isPresent()) {
       request = request.withField("tb", options.text("--table", table.get()));
     }
+    Optional<Integer> database = options.namedDatabase();
     if (database.isPresent()) {
-      if (!kind.equals(Optional.of("object"))) {
-        throw CommandFailedException.usage("--db needs --kind object");
-      }
-      request = request.withField("db", database.get().toString());
+      // Older nodes know the parameter for Redis' keys too.
+      request =
+          kind.equals(Optional.of("object"))
+              ? request.withField("db", database.get().toString())
+              : request.in(database.get());
     }
     return kind.isPresent() ? request.withField("kind", kind.get()) : request;
   }

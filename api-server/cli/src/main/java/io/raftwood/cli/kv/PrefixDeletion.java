@@ -5,6 +5,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -23,6 +24,7 @@ final class PrefixDeletion {
 
   private final KvSession session;
   private final Selection selection;
+  private final Target target;
   private final String call;
   private final String field;
   private final String run = WriteOptions.randomKey();
@@ -38,6 +40,7 @@ final class PrefixDeletion {
   PrefixDeletion(KvSession session, Selection selection, String call, String name) {
     this.session = session;
     this.selection = selection;
+    this.target = selection.target().in(session.database());
     this.call = call;
     this.field = name + "64";
   }
@@ -55,7 +58,7 @@ final class PrefixDeletion {
   int run(PrefixOptions options, InputStream in, long objects, LongSupplier deletion) {
     long count = new SelectedPages(session::send, selection).count();
     String among = objects == 0 ? "" : ", among them " + Plural.of(objects, "Redis object");
-    options.confirm(session, count + objects, selection.target().text() + among, in);
+    options.confirm(session, count + objects, target.text() + among, in);
     SelectedPages pages = new SelectedPages(session::send, selection);
     while (count > 0 && pages.hasNext()) {
       delete(pages.next(PAGE, false));
@@ -89,7 +92,7 @@ final class PrefixDeletion {
       throw new CommandFailedException(
           error.equals("outcome-unknown") ? ExitCode.UNKNOWN : ExitCode.UNAVAILABLE,
           error,
-          selection.target().text()
+          target.text()
               + ": "
               + error
               + " after "

@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.BufferedReader;
@@ -59,7 +59,7 @@ final class PrefixOptions {
     return prefix.isPresent();
   }
 
-  Bytes start(RequestFlags options) {
+  Bytes start(DataFlags options) {
     return options.bytes("--prefix", prefix.orElse(""));
   }
 

@@ -2,7 +2,7 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRefusals;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
@@ -27,15 +27,15 @@ abstract class RecordCommands extends CommandGroup {
     this.refusals = refusals;
   }
 
-  final KvSession session(RequestFlags options) {
+  final KvSession session(DataFlags options) {
     return new KvSession(options, streams, spec.commandLine().getErr(), refusals);
   }
 
-  final Bytes read(RequestFlags options, ValueOptions source, Optional<String> argument) {
+  final Bytes read(DataFlags options, ValueOptions source, Optional<String> argument) {
     return source.value(argument, options, streams.in(), VALUE_BYTES_MAX);
   }
 
-  final Bytes readNonEmpty(RequestFlags options, ValueOptions source, Optional<String> argument) {
+  final Bytes readNonEmpty(DataFlags options, ValueOptions source, Optional<String> argument) {
     Bytes bytes = read(options, source, argument);
     if (bytes.isEmpty()) {
       throw CommandFailedException.usage(

@@ -41,10 +41,11 @@ record RedisRemarks(KvSession session) {
         .map(found -> advice(key, found.type().replace("zset", "sorted set")));
   }
 
-  private static String advice(Bytes key, String type) {
+  private String advice(Bytes key, String type) {
     return ("key %1$s is a Redis %2$s; 'raftwood kv redis get %3$s' shows it,"
             + " and 'raftwood kv redis del %3$s' deletes it")
-        .formatted(Target.quoted(key), type, Target.argument(key));
+        .formatted(
+            Target.quoted(key), type, Target.command(Target.argument(key), session.database()));
   }
 
   /** Warns that a listing may have skipped objects. Scans only one step, to bound the cost. */
@@ -54,8 +55,8 @@ record RedisRemarks(KvSession session) {
         first -> {
           if (!first.keys().isEmpty() || !first.last()) {
             session.warn(
-                "raftwood: Redis objects, such as hashes, are not included; 'raftwood kv redis keys"
-                    + option
+                "raftwood: Redis objects, such as hashes, are not included; '"
+                    + Target.command("raftwood kv redis keys" + option, session.database())
                     + "' lists all types");
           }
           return false;
@@ -67,7 +68,7 @@ record RedisRemarks(KvSession session) {
   }
 
   private RedisKeys keys() {
-    return new RedisKeys(session::sendOnce, 0);
+    return new RedisKeys(session::sendOnce, session.database());
   }
 
   private static <T> Optional<T> quietly(Supplier<Optional<T>> question) {

@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
@@ -88,7 +88,7 @@ final class SetCommand extends RecordCommands {
           "Compares MEMBER on two replicas and prints its version. Exit code 8, and both versions,"
               + " if they differ.")
   int has2(
-      @Mixin RequestFlags options,
+      @Mixin DataFlags options,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
           Optional<String> member,
@@ -111,11 +111,7 @@ final class SetCommand extends RecordCommands {
   }
 
   private RecordRequest request(
-      RequestFlags options,
-      String path,
-      String table,
-      Optional<String> member,
-      ValueOptions source) {
+      DataFlags options, String path, String table, Optional<String> member, ValueOptions source) {
     return session(options)
         .request(path, RecordRef.member(table, readNonEmpty(options, source, member)));
   }

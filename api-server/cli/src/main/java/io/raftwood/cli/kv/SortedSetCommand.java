@@ -1,8 +1,8 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -123,7 +123,7 @@ final class SortedSetCommand extends RecordCommands {
           "Compares the score of MEMBER on two replicas and prints it. Exit code 8, and both"
               + " copies, if they differ.")
   int score2(
-      @Mixin RequestFlags options,
+      @Mixin DataFlags options,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member) {
     return request(options, "/zscore2", table, member).printComparison(true);
@@ -207,7 +207,7 @@ final class SortedSetCommand extends RecordCommands {
         Cell.of("member", record.name()));
   }
 
-  private RecordRequest request(RequestFlags options, String path, String table, String member) {
+  private RecordRequest request(DataFlags options, String path, String table, String member) {
     return session(options)
         .request(path, RecordRef.scoredMember(table, options.bytes(MEMBER, member)));
   }

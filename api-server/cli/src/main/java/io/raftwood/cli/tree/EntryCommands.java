@@ -5,8 +5,8 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
-import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.client.WriteOptions;
@@ -97,7 +97,9 @@ abstract class EntryCommands extends CommandGroup {
           entry.target().text()
               + " already exists and keeps its value; '"
               + entry.target().reading()
-              + "' shows it, 'raftwood tree cas' changes it");
+              + "' shows it, '"
+              + entry.target().command("raftwood tree cas")
+              + "' changes it");
     }
     return session.one(Cell.word("node", leaf), entry.cell());
   }
@@ -173,7 +175,7 @@ abstract class EntryCommands extends CommandGroup {
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY, arity = "0..1", defaultValue = "") String key) {
     Bytes name = options.text(TREE, tree);
-    Entry entry = new Entry(name, options.anyBytes(key));
+    Entry entry = new Entry(options.database(), name, options.anyBytes(key));
     TreeSession session = session(options);
     JSONObject found = session.send(entry.in(options.formRequest("/dt/seek", entry.target())));
     JSONArray keys = found.getJSONArray("data");
@@ -193,23 +195,22 @@ abstract class EntryCommands extends CommandGroup {
     return entry.in(options.request("/dt/" + name, entry.target()));
   }
 
-  private static ApiRequest withOld(
-      ApiRequest request, Optional<String> old, RequestFlags options) {
+  private static ApiRequest withOld(ApiRequest request, Optional<String> old, DataFlags options) {
     return old.map(text -> request.withField("old_value", options.anyBytes(text))).orElse(request);
   }
 
-  final TreeSession session(RequestFlags options) {
+  final TreeSession session(DataFlags options) {
     return new TreeSession(options, streams, spec.commandLine().getErr());
   }
 
   /** A key in a tree. */
-  private record Entry(Bytes tree, Bytes key) {
-    static Entry of(RequestFlags options, String tree, String key) {
-      return new Entry(options.text(TREE, tree), options.bytes(KEY, key));
+  private record Entry(int database, Bytes tree, Bytes key) {
+    static Entry of(DataFlags options, String tree, String key) {
+      return new Entry(options.database(), options.text(TREE, tree), options.bytes(KEY, key));
     }
 
     Target target() {
-      return TreeTarget.key(tree, key);
+      return TreeTarget.key(tree, key).in(database);
     }
 
     ApiRequest in(ApiRequest request) {

@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
       "  raftwood tree load words --create --plain /usr/share/dict/words",
       "  raftwood tree range words --encoded >words.tsv && raftwood tree load copy words.tsv",
       "  raftwood tree show words                   the root and its children, with ranges",
+      "  raftwood tree list --db 3                  the trees of database 3",
       "  raftwood tree COMMAND --help               help for one command",
       "",
       "Exit codes:",

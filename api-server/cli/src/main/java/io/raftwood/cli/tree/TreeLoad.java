@@ -5,7 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.client.ApiRequest;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -54,7 +54,7 @@ final class TreeLoad implements Callable<Integer> {
 
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private RequestFlags options;
+  @Mixin private DataFlags options;
 
   @Option(
       names = "--plain",

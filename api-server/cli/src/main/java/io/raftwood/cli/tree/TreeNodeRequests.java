@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 record TreeNodeRequests(TreeSession session, ReadOptions options, Bytes tree) {
   Target target() {
-    return TreeTarget.tree(tree);
+    return TreeTarget.tree(tree).in(options.database());
   }
 
   /** The id of the root. */

@@ -30,8 +30,11 @@ final class TreeRefusals implements ApiRefusals {
             ExitCode.NOT_FOUND,
             token,
             target.text()
-                + ": there is no such tree; 'raftwood tree list' lists the trees, 'raftwood tree"
-                + " create' creates one");
+                + ": there is no such tree; '"
+                + target.command("raftwood tree list")
+                + "' lists the trees, '"
+                + target.command("raftwood tree create")
+                + "' creates one");
       case NO_SUCH_NODE:
         return failure(ExitCode.NOT_FOUND, token, target.text() + ": no such tree node");
       case "compare-failed":
@@ -59,10 +62,8 @@ final class TreeRefusals implements ApiRefusals {
         return said(reply) + "; docs/api/dt.md has the limits";
       case "body-too-large":
         return "it is too long for the node (http.body-max)";
-      case "unknown-path":
-        return ApiRefusals.unknownPath(request, reply);
       default:
-        return ApiRefusals.unexplained(request, reply);
+        return ApiRefusals.ofData(request, reply);
     }
   }
 

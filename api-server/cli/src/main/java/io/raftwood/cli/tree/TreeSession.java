@@ -7,7 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
@@ -22,7 +22,7 @@ import java.util.List;
 final class TreeSession {
   private final CommandSession call;
 
-  TreeSession(RequestFlags options, StandardStreams streams, PrintWriter err) {
+  TreeSession(DataFlags options, StandardStreams streams, PrintWriter err) {
     this.call = new CommandSession(options, streams, err, new TreeRefusals());
   }
 

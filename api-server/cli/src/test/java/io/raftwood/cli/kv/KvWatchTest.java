@@ -68,7 +68,6 @@ class KvWatchTest {
     assertThat(forms).containsExactly("values=true&db=1&kind=object&from=now");
     assertThat(watch(node(event), "-o", "json", "--limit", "1").out())
         .contains("\"key\":\"q\",\"db\":1,\"type\":\"list\",\"event\":\"lpush\"");
-    assertThat(watch(node(event), "--db", "1").err()).contains("--db needs --kind object");
   }
 
   @Test
