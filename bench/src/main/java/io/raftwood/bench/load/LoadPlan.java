@@ -50,7 +50,13 @@ public record LoadPlan(
     RequestShape old = workload.shape();
     RequestShape shape =
         new RequestShape(
-            old.consistency(), old.keys(), old.valueBytes(), seed, old.calls(), old.redisLoad());
+            old.consistency(),
+            old.keys(),
+            old.valueBytes(),
+            seed,
+            old.calls(),
+            old.redisLoad(),
+            old.database());
     Workload drawn =
         new Workload(
             workload.mix(), shape, workload.distribution(), workload.preload(), workload.dialect());

@@ -115,7 +115,7 @@ final class RecordPreload {
           requests.putLine(lines, key, key);
         }
         byte[] body = lines.toString().getBytes(StandardCharsets.US_ASCII);
-        HttpReply reply = client.request("POST", "/batch", body);
+        HttpReply reply = client.request("POST", plan.workload().shape().base() + "/batch", body);
         long stored = reply.text().lines().filter(line -> line.startsWith(STORED)).count();
         if (reply.status() != 200 || stored < end - first) {
           Optional<String> other =

@@ -36,10 +36,11 @@ final class TreePreload {
    */
   void run(LongConsumer progress) throws IOException {
     try (HustdbClient client = new HustdbClient(plan.endpoint(0), TIMEOUT)) {
+      String base = plan.workload().shape().base();
       HttpReply.Header form =
           new HttpReply.Header("Content-Type", "application/x-www-form-urlencoded");
       byte[] name = ("tree_id=" + HustdbRequests.TREE).getBytes(StandardCharsets.US_ASCII);
-      check(client.request("POST", "/dt/create", List.of(form), name));
+      check(client.request("POST", base + "/dt/create", List.of(form), name));
       int keys = plan.workload().shape().keys();
       for (int first = 0; first < keys; first += LINES) {
         StringBuilder lines = new StringBuilder();
@@ -47,7 +48,7 @@ final class TreePreload {
           requests.line(lines, key * SPACING, key);
         }
         byte[] body = lines.toString().getBytes(StandardCharsets.US_ASCII);
-        check(client.request("POST", "/dt/load?tree_id=" + HustdbRequests.TREE, body));
+        check(client.request("POST", base + "/dt/load?tree_id=" + HustdbRequests.TREE, body));
         progress.accept(first);
       }
     }

@@ -43,6 +43,9 @@ final class WorkloadOptions {
   @Option(names = "--seed", defaultValue = "1", description = "random seed for keys and values (1)")
   private long seed;
 
+  @Option(names = "--database", defaultValue = "0", description = "the database, 0..15 (0)")
+  private int database;
+
   @Option(names = "--no-preload", description = "skip the preload: the keys already exist")
   private boolean withoutPreload;
 
@@ -54,7 +57,7 @@ final class WorkloadOptions {
   LoadPlan.Workload workload() {
     return new LoadPlan.Workload(
         mix,
-        new RequestShape(consistency, keys, valueBytes, seed),
+        new RequestShape(consistency, keys, valueBytes, seed, 1, Optional.empty(), database),
         distribution,
         mix.needsKeys() && !withoutPreload,
         Dialect.HUSTDB);

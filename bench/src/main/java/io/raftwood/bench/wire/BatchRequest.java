@@ -36,7 +36,9 @@ final class BatchRequest {
     this.valueBytes = shape.valueBytes();
     this.head =
         Ascii.bytes(
-            "POST /batch HTTP/1.1"
+            "POST "
+                + shape.base()
+                + "/batch HTTP/1.1"
                 + headers
                 + (binary ? "Content-Type: application/x-raftwood-batch\r\n" : "")
                 + "Content-Length: "

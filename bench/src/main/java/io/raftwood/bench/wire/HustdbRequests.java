@@ -21,6 +21,7 @@ public final class HustdbRequests implements Requests {
   private final byte[] letters;
   private final byte[] digits = new byte[KeyDigits.COUNT];
   private final int valueBytes;
+  private final String base;
   private final Map<LoadOperation, BatchRequest> batches = new EnumMap<>(LoadOperation.class);
   private final TransactionRequest transaction;
 
@@ -37,6 +38,7 @@ public final class HustdbRequests implements Requests {
   public HustdbRequests(InetSocketAddress endpoint, RequestShape shape) {
     String host = "\r\nHost: " + endpoint.getHostString() + ":" + endpoint.getPort() + "\r\n";
     String level = shape.consistency().map(name -> "&consistency=" + name).orElse("");
+    this.base = shape.base();
     this.valueBytes = shape.valueBytes();
     this.bytes = new byte[valueBytes];
     Random random = new Random(shape.seed());
@@ -63,11 +65,11 @@ public final class HustdbRequests implements Requests {
   }
 
   private Template writing(String target, String behind) {
-    return new Template(Ascii.bytes("PUT " + target), Ascii.bytes(behind), this::bytes);
+    return new Template(Ascii.bytes("PUT " + base + target), Ascii.bytes(behind), this::bytes);
   }
 
-  private static Template reading(String target, String behind) {
-    return new Template(Ascii.bytes("GET " + target), Ascii.bytes(behind), Value.NONE);
+  private Template reading(String target, String behind) {
+    return new Template(Ascii.bytes("GET " + base + target), Ascii.bytes(behind), Value.NONE);
   }
 
   private Template tree(String call, String host, String behind, Value value) {
@@ -75,7 +77,9 @@ public final class HustdbRequests implements Requests {
     int valueLength = value == Value.NONE ? 0 : valueBytes;
     int length = form.length() + KeyDigits.COUNT + behind.length() + valueLength;
     String head =
-        "POST /dt/"
+        "POST "
+            + base
+            + "/dt/"
             + call
             + " HTTP/1.1"
             + host

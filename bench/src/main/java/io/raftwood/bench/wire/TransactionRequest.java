@@ -35,7 +35,14 @@ final class TransactionRequest {
     int put = PUT.length + KeyDigits.COUNT + VALUE.length + valueBytes + END.length;
     int body = LOOK.length + KeyDigits.COUNT + LOOKED.length + 2 * put;
     this.head =
-        Ascii.bytes("POST /txn HTTP/1.1" + headers + "Content-Length: " + body + "\r\n\r\n");
+        Ascii.bytes(
+            "POST "
+                + shape.base()
+                + "/txn HTTP/1.1"
+                + headers
+                + "Content-Length: "
+                + body
+                + "\r\n\r\n");
     this.length = head.length + body;
   }
 
