@@ -4,6 +4,7 @@ import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.ColdReadsCheck;
 import io.raftwood.bench.torture.check.FailoverCheck;
 import io.raftwood.bench.torture.check.LeadersCheck;
+import io.raftwood.bench.torture.check.SlotNames;
 import io.raftwood.bench.torture.cluster.ClusterShape;
 import io.raftwood.bench.torture.cluster.NodeWatch;
 import io.raftwood.bench.torture.cluster.Pins;
@@ -29,6 +30,7 @@ import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.bench.torture.workload.BackupWorkload;
 import io.raftwood.bench.torture.workload.CachesWorkload;
 import io.raftwood.bench.torture.workload.Endpoints;
+import io.raftwood.bench.torture.workload.InDatabases;
 import io.raftwood.bench.torture.workload.PinsWorkload;
 import io.raftwood.bench.torture.workload.SteadyWorkload;
 import io.raftwood.bench.torture.workload.Workload;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -178,14 +181,15 @@ final class TortureRun {
   private void torture(TortureCluster cluster, Links links, FaultCoverage coverage)
       throws IOException, InterruptedException {
     List<Workload> workloads =
-        plan.workloads().stream().map(name -> workload(name, cluster)).toList();
+        plan.workloads().stream().map(name -> inItsDatabases(name, cluster)).toList();
     Endpoints endpoints =
         new Endpoints(
             cluster.addresses(), cluster.redisAddresses(), settings.timeout(), timeline, seed);
+    int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
+    placeDatabases(cluster.placements().pins(), clients);
     for (Workload workload : workloads) {
       workload.prepare(endpoints);
     }
-    int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
     boolean whole;
     Optional<ColdReadsCheck> misses =
         plan.coldReads() ? Optional.of(new ColdReadsCheck()) : Optional.empty();
@@ -207,6 +211,26 @@ final class TortureRun {
         workload.keep(directory);
       }
     }
+  }
+
+  /** Pins and spreads the databases of the workloads, which is possible while they are empty. */
+  private void placeDatabases(Pins pins, int clients) throws IOException {
+    if (plan.workloads().stream()
+        .anyMatch(name -> Workloads.databases(name).contains(InDatabases.PINNED))) {
+      pins.establish(InDatabases.PINNED, new SplittableRandom(seed).nextInt(SlotNames.SLOTS));
+    }
+    for (String name : plan.workloads()) {
+      for (int database : Workloads.spreadDatabases(name, clients)) {
+        pins.spread(database);
+      }
+    }
+  }
+
+  private Workload inItsDatabases(String name, TortureCluster cluster) {
+    List<Integer> databases = Workloads.databases(name);
+    return databases.size() == 1
+        ? workload(name, cluster)
+        : new InDatabases(databases, () -> workload(name, cluster));
   }
 
   private Workload workload(String name, TortureCluster cluster) {

@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class Pins {
 
   private final List<AdminEndpoints> admin;
   private final Map<Integer, Integer> established = new ConcurrentHashMap<>();
+  private final Set<Integer> spread = ConcurrentHashMap.newKeySet();
   private volatile boolean used;
 
   Pins(List<AdminEndpoints> admin) {
@@ -29,13 +31,24 @@ public final class Pins {
   /** Pins an empty database for the rest of the run. */
   public void establish(int database, int slot) throws IOException {
     established.put(database, slot);
-    Waits.Condition pinned =
+    place(database, OptionalInt.of(slot));
+  }
+
+  /** Spreads an empty database, which may be pinned by default, for the rest of the run. */
+  public void spread(int database) throws IOException {
+    if (spread.add(database)) {
+      place(database, OptionalInt.empty());
+    }
+  }
+
+  private void place(int database, OptionalInt slot) throws IOException {
+    Waits.Condition placed =
         () -> {
-          change(0, database, OptionalInt.of(slot));
+          change(0, database, slot);
           return awaitSettled().filter(this::hasEstablished).isPresent();
         };
-    if (!Waits.until(TortureCluster.READY_LIMIT, pinned)) {
-      throw new IOException("database " + database + " could not be pinned");
+    if (!Waits.until(TortureCluster.READY_LIMIT, placed)) {
+      throw new IOException("database " + database + " could not be pinned or spread");
     }
   }
 
@@ -89,6 +102,7 @@ public final class Pins {
   }
 
   private boolean hasEstablished(Map<Integer, Integer> slots) {
-    return slots.entrySet().containsAll(established.entrySet());
+    return slots.entrySet().containsAll(established.entrySet())
+        && Collections.disjoint(slots.keySet(), spread);
   }
 }

@@ -21,6 +21,7 @@ public final class CachesWorkload implements Workload {
   private static final int FLUSHED = 6;
   private static final int KEPT = 7;
   private static final int EVICTING = 8;
+  static final List<Integer> DATABASES = List.of(FLUSHED, KEPT, EVICTING);
   private static final long LIMIT_BYTES = 1 << 20;
   private static final String PAGE = "x".repeat(16_000);
   private static final int STEPS_PER_FLUSH = 20;

@@ -53,7 +53,11 @@ public final class CensusWorkload implements Workload {
   public Client client(Endpoints endpoints, int number) {
     WorkloadClient session = endpoints.session(name(), number);
     List<Census> own =
-        Stream.of(CensusKind.values()).map(kind -> new Census(kind, number + 1)).toList();
+        Stream.of(CensusKind.values())
+            // Redis' keys have databases of their own, which one copy of this workload uses.
+            .filter(kind -> kind != CensusKind.DATABASE || endpoints.database() == 0)
+            .map(kind -> new Census(kind, number + 1))
+            .toList();
     all.addAll(own);
     return new Client() {
       @Override

@@ -15,21 +15,43 @@ import java.util.SplittableRandom;
  * @param timeout of one request
  * @param timeline records every request
  * @param seed of all choices
+ * @param database of the HTTP clients
  */
 public record Endpoints(
     List<InetSocketAddress> nodes,
     List<InetSocketAddress> redis,
     Duration timeout,
     Timeline timeline,
-    long seed) {
+    long seed,
+    int database) {
   public Endpoints {
     nodes = List.copyOf(nodes);
     redis = List.copyOf(redis);
   }
 
+  /** Endpoints of database 0. */
+  public Endpoints(
+      List<InetSocketAddress> nodes,
+      List<InetSocketAddress> redis,
+      Duration timeout,
+      Timeline timeline,
+      long seed) {
+    this(nodes, redis, timeout, timeline, seed, 0);
+  }
+
   /** Endpoints without Redis sockets. */
   public Endpoints(List<InetSocketAddress> nodes, Duration timeout, Timeline timeline, long seed) {
     this(nodes, List.of(), timeout, timeline, seed);
+  }
+
+  /** The endpoints of another database, whose clients make other choices. */
+  Endpoints in(int other) {
+    return new Endpoints(nodes, redis, timeout, timeline, seed + ((long) other << 32), other);
+  }
+
+  /** The request target for {@code target} in this database. */
+  String target(String target) {
+    return database == 0 ? target : "/db/" + database + target;
   }
 
   /** An HTTP client's connections. */

@@ -136,7 +136,8 @@ final class WatchReader implements Workload.Client {
     close();
     long start = endpoints.timeline().now();
     form = wanted;
-    String target = "/watch?prefix=" + prefix + "&from=" + cursor + form.parameters();
+    String target =
+        endpoints.target("/watch?prefix=" + prefix + "&from=" + cursor + form.parameters());
     Timeline.End end = Timeline.End.DONE;
     try {
       stream =

@@ -54,6 +54,12 @@ public final class WatchWorkload implements Workload {
     begin = first.cursor();
   }
 
+  /** A watcher that was away might find its changes discarded. */
+  @Override
+  public boolean roams(int number) {
+    return number % 2 == 0;
+  }
+
   @Override
   public Client client(Endpoints endpoints, int number) {
     if (number % 2 == 0) {

@@ -26,6 +26,11 @@ public interface Workload {
     return 5;
   }
 
+  /** Whether a client may spend most of its time in other databases: see {@link InDatabases}. */
+  default boolean roams(int number) {
+    return true;
+  }
+
   /** A client; {@code number} is unique within the workload. */
   Client client(Endpoints endpoints, int number);
 

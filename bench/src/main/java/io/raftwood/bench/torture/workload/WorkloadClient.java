@@ -77,7 +77,9 @@ final class WorkloadClient implements AutoCloseable {
     byte[] body = form.toString().getBytes(StandardCharsets.US_ASCII);
     long start = now();
     TreeResponse response =
-        TreeResponse.of(nodes.get(node).ask("POST", "/dt/" + call, headers, body, write), write);
+        TreeResponse.of(
+            nodes.get(node).ask("POST", endpoints.target("/dt/" + call), headers, body, write),
+            write);
     note(node, start, response.meaning());
     return response;
   }
@@ -95,7 +97,8 @@ final class WorkloadClient implements AutoCloseable {
       byte[] body,
       boolean write) {
     long start = now();
-    KvResponse response = nodes.get(node).ask(method, target, headers, body, write);
+    KvResponse response =
+        nodes.get(node).ask(method, endpoints.target(target), headers, body, write);
     note(node, start, response.meaning());
     return response;
   }

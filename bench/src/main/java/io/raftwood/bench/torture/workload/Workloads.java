@@ -3,6 +3,7 @@ package io.raftwood.bench.torture.workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** All workloads by name. */
@@ -98,6 +99,29 @@ public final class Workloads {
       NAMES.stream().filter(name -> !name.equals(LARGE)).toList();
 
   private Workloads() {}
+
+  /** The databases in which the HTTP clients of a workload work: see {@link InDatabases}. */
+  public static List<Integer> databases(String name) {
+    if (name.equals(CENSUS)) {
+      // After a split each of its names must lie in the group of its own slot.
+      return List.of(0, InDatabases.SPREAD);
+    }
+    return USUAL.contains(name) || List.of(RANGE, TRANSFER, TXN, WATCH, APPEND).contains(name)
+        ? List.of(0, InDatabases.PINNED, InDatabases.SPREAD)
+        : List.of(0);
+  }
+
+  /** The databases besides 0 that must not be pinned for a workload with so many clients. */
+  public static List<Integer> spreadDatabases(String name, int clients) {
+    Stream<Integer> ofRedis =
+        switch (name) {
+          case CENSUS -> IntStream.rangeClosed(1, clients).boxed();
+          case CACHES -> CachesWorkload.DATABASES.stream();
+          default -> Stream.empty();
+        };
+    return Stream.concat(ofRedis, databases(name).stream().filter(one -> one == InDatabases.SPREAD))
+        .toList();
+  }
 
   /**
    * A new workload, other than {@link BackupWorkload}, {@link CachesWorkload} and {@link
