@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.server.http.call.Route;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +37,30 @@ class OpenApiTest {
       }
       assertThat(described).isEqualTo(served);
       everyReferenceLeadsSomewhere(text);
+    }
+  }
+
+  @Test
+  void namesThePathsThatADatabaseServes() throws IOException {
+    try (TestServer server = new TestServer(TestServer.settings())) {
+      JSONObject whole = JSON.parseObject(server.ask("GET", "/openapi.json").text());
+      JSONObject databases = whole.getJSONArray("servers").getJSONObject(1);
+      List<String> paths = databases.getList("x-paths", String.class);
+      List<String> numbers =
+          databases
+              .getJSONObject("variables")
+              .getJSONObject("database")
+              .getList("enum", String.class);
+
+      assertThat(databases.getString("url")).isEqualTo("/db/{database}");
+      assertThat(paths).isSubsetOf(whole.getJSONObject("paths").keySet());
+      assertThat(numbers).hasSize(KvLimits.DATABASES).doesNotHaveDuplicates();
+      for (String number : numbers) {
+        assertThat(server.endpoint.routes().in(Integer.parseInt(number)).all())
+            .as("database %s", number)
+            .map(Route::path)
+            .containsExactlyInAnyOrderElementsOf(paths);
+      }
     }
   }
 
