@@ -14,12 +14,13 @@ import java.util.Optional;
  *
  * @param before what must be there first
  * @param request what is asked
+ * @param number the one in its names
  */
-record ConformanceCase(List<Request> before, Request request) {
+record ConformanceCase(List<Request> before, Request request, int number) {
   private static final String RESOURCE = "conformance.tsv";
   private static final String NONE = "-";
 
-  private static int number;
+  private static int numbers;
 
   /** The table's columns, in its order. */
   enum Kind {
@@ -32,12 +33,7 @@ record ConformanceCase(List<Request> before, Request request) {
   }
 
   /** One request. */
-  record Request(String method, String target, String body) {
-    /** The body to send. */
-    byte[] bytes() {
-      return body.getBytes(StandardCharsets.US_ASCII);
-    }
-  }
+  record Request(String method, String target, String body) {}
 
   /**
    * A line of {@code conformance.tsv}.
@@ -122,13 +118,13 @@ record ConformanceCase(List<Request> before, Request request) {
   }
 
   private static ConformanceCase numbered(List<Request> before, Request request) {
-    number++;
+    numbers++;
     return new ConformanceCase(
-        before.stream().map(ConformanceCase::numbered).toList(), numbered(request));
+        before.stream().map(ConformanceCase::numbered).toList(), numbered(request), numbers);
   }
 
   private static Request numbered(Request request) {
-    String target = request.target().replace("{n}", Integer.toString(number));
+    String target = request.target().replace("{n}", Integer.toString(numbers));
     return new Request(request.method(), target, request.body());
   }
 }

@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The examples of the page on trees are answered as it says. */
 class DocumentedTreesTest {
@@ -19,12 +20,13 @@ class DocumentedTreesTest {
               + "'http://127\\.0\\.0\\.1:808\\d/dt/([^']*)' +# (.*)$");
   private static final Pattern NODE_ID = Pattern.compile("\"\\d+\\.\\d+\"");
 
-  @Test
-  void examplesAreAnsweredAsThePageSays() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void examplesAreAnsweredAsThePageSays(TreePlace place) throws IOException {
     String page = Files.readString(PAGE);
     int played = 0;
-    try (TestServer server = new TestServer(TestServer.settings());
-        TreeClient client = new TreeClient(server)) {
+    TestServer server = place.serve(TestServer.settings());
+    try (TreeClient client = place.client(server)) {
       Matcher examples = EXAMPLE.matcher(page);
       while (examples.find()) {
         String response = play(client, examples);
@@ -33,6 +35,8 @@ class DocumentedTreesTest {
             .isEqualTo(examples.group(4));
         played++;
       }
+    } finally {
+      place.close(server);
     }
     assertThat(played).isEqualTo(page.split("\ncurl ").length - 1).isGreaterThan(15);
   }

@@ -2,6 +2,12 @@ package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.kv.DatabasePayload;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.machine.DatabaseMachine;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.machine.ApplyContext;
@@ -22,15 +28,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The real machine on a tablet in memory, without Raft; can be told to fail. Thread-safe. */
-final class FakeTreeStore implements TreeStore {
+final class FakeTreeStore {
   private static final TreeMachine MACHINE = new TreeMachine();
+
+  private static final DatabaseMachine OF_DATABASES = new DatabaseMachine(MACHINE);
 
   private final InMemoryTablet tablet = new InMemoryTablet("data-0");
   private final List<TreeCommand> commands = new ArrayList<>();
   private Optional<RuntimeException> failure = Optional.empty();
   private int successes;
   private RequestOptions lastOptions;
-  private long revision;
+
+  /** Each database counts by itself, so that a test's numbers are the same in all. */
+  private final long[] revisions = new long[KvLimits.DATABASES];
 
   /** From now on every request fails with {@code exception}. */
   synchronized void failWith(RuntimeException exception) {
@@ -43,6 +53,11 @@ final class FakeTreeStore implements TreeStore {
     failure = Optional.of(exception);
   }
 
+  /** Ends the failures. */
+  synchronized void recover() {
+    failure = Optional.empty();
+  }
+
   /** Commands executed so far. */
   synchronized List<TreeCommand> commands() {
     return List.copyOf(commands);
@@ -53,28 +68,48 @@ final class FakeTreeStore implements TreeStore {
     return lastOptions;
   }
 
-  @Override
-  public CompletableFuture<Replicated<TreeResult>> execute(
-      TreeCommand command, RequestOptions options) {
-    return complete(options, () -> apply(command));
+  /** The trees of one database. */
+  TreeStore in(int database) {
+    return new InDatabase(database);
   }
 
-  @Override
-  public CompletableFuture<Replicated<TreeResult>> query(TreeQuery query, RequestOptions options) {
-    return complete(options, () -> response(query));
-  }
+  private final class InDatabase implements TreeStore {
+    private final int database;
 
-  @Override
-  public CompletableFuture<Replicated<TreeResult.Trees>> list(
-      int slot, TreeQuery.ListTrees query, RequestOptions options) {
-    return query(query, options)
-        .thenApply(found ->
-            new Replicated<>(
-                (TreeResult.Trees) found.value(), found.appliedIndex(), found.stale()));
+    InDatabase(int database) {
+      this.database = database;
+    }
+
+    @Override
+    public CompletableFuture<Replicated<TreeResult>> execute(
+        TreeCommand command, RequestOptions options) {
+      return complete(
+          database,
+          options,
+          () -> {
+            commands.add(command);
+            return apply(database, command);
+          });
+    }
+
+    @Override
+    public CompletableFuture<Replicated<TreeResult>> query(
+        TreeQuery query, RequestOptions options) {
+      return complete(database, options, () -> response(database, query));
+    }
+
+    @Override
+    public CompletableFuture<Replicated<TreeResult.Trees>> list(
+        int slot, TreeQuery.ListTrees query, RequestOptions options) {
+      return query(query, options)
+          .thenApply(found ->
+              new Replicated<>(
+                  (TreeResult.Trees) found.value(), found.appliedIndex(), found.stale()));
+    }
   }
 
   private synchronized CompletableFuture<Replicated<TreeResult>> complete(
-      RequestOptions options, Supplier<TreeResult> work) {
+      int database, RequestOptions options, Supplier<TreeResult> work) {
     lastOptions = options;
     if (failure.isPresent() && successes-- <= 0) {
       RuntimeException exception = failure.get();
@@ -83,23 +118,32 @@ final class FakeTreeStore implements TreeStore {
       return failed;
     }
     TreeResult result = work.get();
-    long index = revision;
+    long index = revisions[database];
     return CompletableFuture.supplyAsync(
         () -> new Replicated<>(result, index, false), options.executor());
   }
 
-  private TreeResult apply(TreeCommand command) {
-    revision++;
-    commands.add(command);
+  private TreeResult apply(int database, TreeCommand command) {
+    long revision = ++revisions[database];
     StorageBatch batch = tablet.newBatch();
+    Command plain = Command.of(MACHINE.family(), TreeCommandCodec.encode(command));
     Bytes result =
-        MACHINE.apply(new ApplyContext(batch, revision, 0), TreeCommandCodec.encode(command));
+        database == 0
+            ? MACHINE.apply(new ApplyContext(batch, revision, 0), plain.payload())
+            : OF_DATABASES.apply(
+                new ApplyContext(batch, revision, 0, FeatureLevel.NEWEST),
+                DatabasePayload.wrap(database, plain).payload());
     tablet.commit(batch);
     return TreeResultCodec.decode(result);
   }
 
-  private TreeResult response(TreeQuery query) {
-    QueryContext context = new QueryContext(tablet, 0);
-    return TreeResultCodec.decode(MACHINE.query(context, TreeQueryCodec.encode(query)));
+  private TreeResult response(int database, TreeQuery query) {
+    Query plain = new Query(MACHINE.family(), TreeQueryCodec.encode(query));
+    return TreeResultCodec.decode(
+        database == 0
+            ? MACHINE.query(new QueryContext(tablet, 0), plain.payload())
+            : OF_DATABASES.query(
+                new QueryContext(tablet, 0, FeatureLevel.NEWEST),
+                DatabasePayload.wrap(database, plain).payload()));
   }
 }

@@ -67,9 +67,12 @@ public final class TestServer implements AutoCloseable {
             settings.build(),
             choice.apply(
                 new Stores(
-                    _ ->
+                    database ->
                         new DatabaseStores(
-                            store, new ReplicatedCompareStore(groups, divergences), groups, trees),
+                            store,
+                            new ReplicatedCompareStore(groups, divergences),
+                            groups,
+                            trees.in(database)),
                     new CacheService(cache, cache::lagging),
                     backups.backups(),
                     () -> bundle,

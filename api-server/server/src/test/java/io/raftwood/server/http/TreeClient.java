@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Calls trees with forms and says what must come back. */
 final class TreeClient implements AutoCloseable {
@@ -12,14 +13,31 @@ final class TreeClient implements AutoCloseable {
 
   private final RawClient client;
 
+  private final String base;
+  private final List<String> usualHeaders;
+
   TreeClient(TestServer server) throws IOException {
-    client = server.connect();
+    this(server, "", List.of());
+  }
+
+  /** A client whose paths begin with {@code base}. */
+  TreeClient(TestServer server, String base, List<String> usualHeaders) throws IOException {
+    this.client = server.connect();
+    this.base = base;
+    this.usualHeaders = usualHeaders;
+  }
+
+  /** The answer to a request without a body. */
+  Response ask(String method, String call) throws IOException {
+    return client.ask(method, base + "/dt/" + call, usualHeaders.toArray(String[]::new));
   }
 
   /** The answer to a form that is sent as it is. */
   Response post(String call, String form, String... headers) throws IOException {
     byte[] body = form.getBytes(StandardCharsets.UTF_8);
-    StringBuilder head = new StringBuilder("POST /dt/" + call + " HTTP/1.1\r\nHost: test\r\n");
+    StringBuilder head =
+        new StringBuilder("POST " + base + "/dt/" + call + " HTTP/1.1\r\nHost: test\r\n");
+    usualHeaders.forEach(header -> head.append(header).append("\r\n"));
     for (String header : headers) {
       head.append(header).append("\r\n");
     }

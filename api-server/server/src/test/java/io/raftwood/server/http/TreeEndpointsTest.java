@@ -11,29 +11,37 @@ import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.tree.model.Fanout;
+import io.raftwood.tree.model.TreeCommand;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests, envelope, codes, and {@code insert delete setcas seek}. */
+@ParameterizedClass
+@EnumSource
 class TreeEndpointsTest {
+  @Parameter private TreePlace place;
   private TestServer server;
   private TreeClient client;
 
   @BeforeEach
   void start() throws IOException {
-    server = new TestServer(TestServer.settings());
-    client = new TreeClient(server);
+    server = place.serve(TestServer.settings());
+    client = place.client(server);
   }
 
   @AfterEach
   void stop() throws IOException {
     client.close();
-    server.close();
+    place.close(server);
   }
 
   private void create(String... keys) throws IOException {
@@ -148,10 +156,11 @@ class TreeEndpointsTest {
         "list|limit=-1",
       })
   void badRequestIs805BeforeAnythingElse(String request) throws IOException {
+    List<TreeCommand> before = server.trees.commands();
     server.trees.failWith(new OverloadedException("full"));
     int bar = request.indexOf('|');
     client.fails(request.substring(0, bar), request.substring(bar + 1), 805);
-    assertThat(server.trees.commands()).isEmpty();
+    assertThat(server.trees.commands()).isEqualTo(before);
   }
 
   @Test
@@ -206,10 +215,10 @@ class TreeEndpointsTest {
 
   @Test
   void whatIsNoTreeMatterHasAStatusOfItsOwn() throws IOException {
-    assertThat(server.ask("POST", "/dt/unknown").status()).isEqualTo(404);
-    assertThat(server.ask("POST", "/dt/insertx").status()).isEqualTo(404);
+    assertThat(client.ask("POST", "unknown").status()).isEqualTo(404);
+    assertThat(client.ask("POST", "insertx").status()).isEqualTo(404);
     for (String method : new String[] {"GET", "PUT", "DELETE", "HEAD"}) {
-      Response refused = server.ask(method, "/dt/insert");
+      Response refused = client.ask(method, "insert");
       assertThat(refused.status()).isEqualTo(405);
       assertThat(refused.header("Allow")).isEqualTo("POST");
     }
@@ -220,9 +229,9 @@ class TreeEndpointsTest {
   @Test
   void bodyOverTheServersCapIs413() throws IOException {
     HttpLimits small = new HttpLimits(16_384, 100, 100, 1000, 2000, 100_000, 10);
-    try (TestServer strict = new TestServer(TestServer.settings().with(small))) {
-      byte[] body = new byte[2001];
-      assertThat(strict.ask("POST", "/dt/insert", body).status()).isEqualTo(413);
+    try (TestServer strict = place.serve(TestServer.settings().with(small));
+        TreeClient there = place.client(strict)) {
+      assertThat(there.post("insert", "\0".repeat(2001)).status()).isEqualTo(413);
     }
   }
 
@@ -270,7 +279,8 @@ class TreeEndpointsTest {
   void writesCarryTheIdempotencyKey() throws IOException {
     client.call("create", "tree_id=t", "Idempotency-Key: one");
     assertThat(ClientKey.of(server.trees.lastOptions().idempotencyKey()).map(ClientKey::name))
-        .hasValueSatisfying(key -> assertThat(key.toUtf8()).isEqualTo("one"));
+        .get()
+        .matches(place.stored("one", ""));
     String tooLong = "Idempotency-Key: " + "k".repeat(129);
     TreeClient.assertFailure(client.call("create", "tree_id=t", tooLong), 805);
   }
@@ -278,8 +288,8 @@ class TreeEndpointsTest {
   @Test
   void autocreateIsForInsertAndForSetcasWithoutOldValue() throws IOException {
     TreeSettings creating = new TreeSettings(true, new Fanout(4, 5));
-    try (TestServer other = new TestServer(TestServer.settings().with(creating));
-        TreeClient there = new TreeClient(other)) {
+    try (TestServer other = place.serve(TestServer.settings().with(creating));
+        TreeClient there = place.client(other)) {
       there.fails("setcas", "tree_id=a&key=k&value=v&old_value=x", 801);
       there.fails("delete", "tree_id=a&key=k", 801);
       there.fails("seek", "tree_id=a&key=k", 801);

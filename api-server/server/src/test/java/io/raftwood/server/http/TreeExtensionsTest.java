@@ -2,7 +2,6 @@ package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.server.client.settings.TreeSettings;
@@ -14,26 +13,32 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tree nodes, what we add to the calls of DT, and loads. */
+@ParameterizedClass
+@EnumSource
 class TreeExtensionsTest {
+  @Parameter private TreePlace place;
   private TestServer server;
   private TreeClient client;
 
   @BeforeEach
   void start() throws IOException {
     TreeSettings small = new TreeSettings(false, new Fanout(4, 4));
-    server = new TestServer(TestServer.settings().with(small));
-    client = new TreeClient(server);
+    server = place.serve(TestServer.settings().with(small));
+    client = place.client(server);
     client.call("create", "tree_id=t");
   }
 
   @AfterEach
   void stop() throws IOException {
     client.close();
-    server.close();
+    place.close(server);
   }
 
   private void insert(String... keys) throws IOException {
@@ -230,7 +235,8 @@ class TreeExtensionsTest {
     String lines = "k\tv\n".repeat(1001);
     client.post("load?tree_id=t", lines, "Idempotency-Key: abc");
     assertThat(ClientKey.of(server.trees.lastOptions().idempotencyKey()).map(ClientKey::name))
-        .contains(Bytes.utf8("abc\0001"));
+        .get()
+        .matches(place.stored("abc", "\0001"));
     client.post("load?tree_id=t", lines);
     assertThat(server.trees.lastOptions().idempotencyKey()).isEmpty();
     String longest = "Idempotency-Key: " + "k".repeat(120);
