@@ -72,7 +72,7 @@ public final class RangeHandler {
     RawQuery query = FormBody.parameters(call, settings.limits().parametersMax());
     DatabaseParameter.check(call, query);
     boolean counts = parameters.flag(query, "count", false);
-    Asked asked = asked(query, counts);
+    Asked asked = asked(call, query, counts);
     if (counts) {
       RequestOptions options = options(call, query, reads.executor());
       call.respondFrom(reads, () -> count(asked, options));
@@ -114,7 +114,7 @@ public final class RangeHandler {
         });
   }
 
-  private Asked asked(RawQuery query, boolean counts) {
+  private Asked asked(ApiExchange call, RawQuery query, boolean counts) {
     Bytes table = table(query);
     NameRange names = names(query);
     boolean reverse = parameters.flag(query, "reverse", false);
