@@ -65,7 +65,7 @@ public final class TreeLoadHandler {
     Optional<ClientKey> key = IdempotencyKey.given(call);
     if (key.isEmpty()) {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
-    } else if (key.get().name().length() > KEY_BYTES_MAX) {
+    } else if (call.header(IdempotencyKey.HEADER).orElseThrow().length() > KEY_BYTES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "Idempotency-Key");
     }
     return key;
