@@ -109,7 +109,7 @@ class ConformanceTest {
     try (Cluster cluster =
             EmbeddedCluster.start(new TableKey().knownIn(spec, directory), directory);
         HustdbClient client = cluster.client(0, TIMEOUT)) {
-      assertThat(new PlainHttp(cluster).addFirstUser("name=root&roles=admin", PASSWORD))
+      assertThat(new PlainHttp(cluster).addFirstUser("name=root&roles=read,write,admin", PASSWORD))
           .isEqualTo(200);
       awaitNamed(client, Optional.empty());
       play(client, EnumSet.complementOf(EnumSet.of(ConformanceCase.Kind.NODE_DOWN)), found);
