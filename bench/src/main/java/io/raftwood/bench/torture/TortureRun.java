@@ -186,7 +186,19 @@ final class TortureRun {
         new Endpoints(
             cluster.addresses(), cluster.redisAddresses(), settings.timeout(), timeline, seed);
     int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
-    placeDatabases(cluster.placements().pins(), clients);
+    if (plan.workloads().stream()
+        .map(Workloads::databases)
+        .anyMatch(used -> used.contains(InDatabases.PINNED))) {
+      int slot = new SplittableRandom(seed).nextInt(SlotNames.SLOTS);
+      cluster.placements().pins().establish(InDatabases.PINNED, slot);
+    }
+    for (int database :
+        workloads.stream()
+            .flatMap(one -> one.spreadDatabases(clients).stream())
+            .distinct()
+            .toList()) {
+      cluster.placements().pins().spread(database);
+    }
     for (Workload workload : workloads) {
       workload.prepare(endpoints);
     }
@@ -209,19 +221,6 @@ final class TortureRun {
     if (!results.stream().allMatch(CheckResult::green)) {
       for (Workload workload : workloads) {
         workload.keep(directory);
-      }
-    }
-  }
-
-  /** Pins and spreads the databases of the workloads, which is possible while they are empty. */
-  private void placeDatabases(Pins pins, int clients) throws IOException {
-    if (plan.workloads().stream()
-        .anyMatch(name -> Workloads.databases(name).contains(InDatabases.PINNED))) {
-      pins.establish(InDatabases.PINNED, new SplittableRandom(seed).nextInt(SlotNames.SLOTS));
-    }
-    for (String name : plan.workloads()) {
-      for (int database : Workloads.spreadDatabases(name, clients)) {
-        pins.spread(database);
       }
     }
   }

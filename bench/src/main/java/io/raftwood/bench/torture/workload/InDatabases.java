@@ -55,6 +55,11 @@ public final class InDatabases implements Workload {
     return first().clientsAlone();
   }
 
+  @Override
+  public List<Integer> spreadDatabases(int clients) {
+    return Stream.concat(first().spreadDatabases(clients).stream(), Stream.of(SPREAD)).toList();
+  }
+
   private Workload first() {
     return copies.getFirst().workload;
   }

@@ -31,6 +31,11 @@ public interface Workload {
     return true;
   }
 
+  /** The databases that so many {@code clients} want in all groups, without their default pins. */
+  default List<Integer> spreadDatabases(int clients) {
+    return List.of();
+  }
+
   /** A client; {@code number} is unique within the workload. */
   Client client(Endpoints endpoints, int number);
 

@@ -3,7 +3,6 @@ package io.raftwood.bench.torture.workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** All workloads by name. */
@@ -109,18 +108,6 @@ public final class Workloads {
     return USUAL.contains(name) || List.of(RANGE, TRANSFER, TXN, WATCH, APPEND).contains(name)
         ? List.of(0, InDatabases.PINNED, InDatabases.SPREAD)
         : List.of(0);
-  }
-
-  /** The databases besides 0 that must not be pinned for a workload with so many clients. */
-  public static List<Integer> spreadDatabases(String name, int clients) {
-    Stream<Integer> ofRedis =
-        switch (name) {
-          case CENSUS -> IntStream.rangeClosed(1, clients).boxed();
-          case CACHES -> CachesWorkload.DATABASES.stream();
-          default -> Stream.empty();
-        };
-    return Stream.concat(ofRedis, databases(name).stream().filter(one -> one == InDatabases.SPREAD))
-        .toList();
   }
 
   /**
