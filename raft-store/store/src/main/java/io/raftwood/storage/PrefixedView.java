@@ -54,6 +54,11 @@ sealed class PrefixedView implements StorageView {
   }
 
   @Override
+  public StorageView unprefixed() {
+    return view.unprefixed();
+  }
+
+  @Override
   public StorageSnapshot moment() {
     return new Snapshot(view.moment(), prefix);
   }

@@ -65,4 +65,9 @@ public interface StorageView {
   default StorageView within(Bytes prefix) {
     return new PrefixedView(this, prefix);
   }
+
+  /** The view of which this one is a part {@link #within} a prefix; else this one. */
+  default StorageView unprefixed() {
+    return this;
+  }
 }

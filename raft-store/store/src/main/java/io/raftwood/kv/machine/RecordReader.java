@@ -51,7 +51,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   @Override
   public KvResult observe(KvQuery.Observe query) {
-    Position position = Position.read(context.view());
+    Position position = Position.read(context.view().unprefixed());
     KvResult found = get(new KvQuery.Get(query.id()));
     // Replicas at different points of the log differ in the time that is left.
     KvResult record = found instanceof KvResult.Expiring expiring ? expiring.record() : found;
