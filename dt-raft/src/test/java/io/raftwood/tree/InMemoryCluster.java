@@ -195,6 +195,12 @@ final class InMemoryCluster implements GroupClient, ReplicatedKvGroups.Client {
   }
 
   @Override
+  public CompletableFuture<Replicated<Bytes>> write(
+      String group, Command command, RequestOptions options) {
+    throw new AssertionError("nobody watches");
+  }
+
+  @Override
   public CompletableFuture<Replicated<Bytes>> read(
       RoutingKey key, Query query, RequestOptions options) {
     return replied(owner(key.placement(rule)).ask(query));

@@ -24,11 +24,8 @@ public record TreeId(Bytes name) implements Comparable<TreeId> {
     return name.toUtf8();
   }
 
-  /**
-   * A tree's slot is part of its number, so it cannot follow the cluster's switch for hash tags.
-   */
   public int slot(int database) {
-    return (database == 0 ? SlotRule.WHOLE_NAME : SlotRule.HASH_TAGS).slotOf(name);
+    return SlotRule.ofTrees(database).slotOf(name);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.raftwood.slot.Slot;
 import io.raftwood.slot.SlotRule;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,5 +39,21 @@ class WatchedGroupsTest {
         ChangeFilter.exact(
             Set.of(kind), Optional.ofNullable(table).map(Bytes::utf8), Bytes.utf8(name));
     assertThat(new WatchedGroups(shards.map()).of(filter)).containsExactly(groups.split(" "));
+  }
+
+  @Test
+  void anotherDatabaseFollowsItsPinAndTheTagsOfTrees() {
+    int slot = Slot.of(Bytes.utf8("za"));
+    InMemoryShards shards = new InMemoryShards(SlotRule.WHOLE_NAME.withPin(3, slot));
+    shards.split(slot);
+    WatchedGroups groups = new WatchedGroups(shards.map());
+    ChangeFilter keys = ChangeFilter.of(Set.of(ChangeKind.KEY));
+    ChangeFilter tree =
+        ChangeFilter.prefix(
+            Set.of(ChangeKind.TREE), Optional.of(Bytes.utf8("{za}bz")), Bytes.EMPTY);
+
+    assertThat(groups.of(keys.in(3))).containsExactly("data-1");
+    assertThat(groups.of(keys.in(4))).containsExactly("data-0", "data-1");
+    assertThat(groups.of(tree.in(4))).containsExactly("data-1");
   }
 }

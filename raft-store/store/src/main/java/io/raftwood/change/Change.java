@@ -51,9 +51,12 @@ public record Change(
     return ChangeLayout.kept(kind, valueBytes) < valueBytes;
   }
 
-  /** Whether a flush has removed all keys of a database, too many to report each. */
+  /**
+   * Whether all of this kind has left the group's part of a database, in any table. A flush does
+   * not report each of many records, and a new slot rule sends their next changes to another group.
+   */
   public boolean isFlushMarker() {
-    return whole() && (kind == ChangeKind.KEY || kind == ChangeKind.OBJECT);
+    return whole() && new ChangeTarget(kind, table, name).isFlushMarker();
   }
 
   /** Whether all of {@link #table} has changed. */

@@ -28,6 +28,9 @@ final class ChangeLayout {
   /** The bit of the type's byte for {@link Change#more}. */
   private static final int MORE = 0x40;
 
+  /** The kind's byte has the database above this many bits. */
+  private static final int KIND_BITS = 4;
+
   private ChangeLayout() {}
 
   /** The value bytes to store: a large value is read from its record, but a message has none. */
@@ -54,7 +57,7 @@ final class ChangeLayout {
     out.putInt(at + NUMBER, where.number());
     out.putLong(at + TIME, timeMillis);
     out.put(at + TYPE, (byte) type.number());
-    out.put(at + KIND, (byte) what.kind().number());
+    out.put(at + KIND, (byte) (what.database() << KIND_BITS | what.kind().number()));
     out.putLong(at + VERSION, content.version);
     out.putLong(at + EXPIRY, content.expiryMillis);
     out.putInt(at + VALUE_BYTES, valueBytes);
@@ -113,7 +116,10 @@ final class ChangeLayout {
   }
 
   private static boolean isKnown(ByteBuffer in, int at) {
-    if (!ChangeKind.isKnown(in.get(at + KIND)) || !ChangeType.isKnown(type(in, at))) {
+    if (!ChangeKind.isKnown(kindNumber(in, at)) || !ChangeType.isKnown(type(in, at))) {
+      return false;
+    }
+    if (kind(in, at).isEvent() && database(in, at) != 0) {
       return false;
     }
     long version = in.getLong(at + VERSION);
@@ -146,7 +152,15 @@ final class ChangeLayout {
   }
 
   static ChangeKind kind(ByteBuffer in, int at) {
-    return ChangeKind.of(in.get(at + KIND));
+    return ChangeKind.of(kindNumber(in, at));
+  }
+
+  private static int kindNumber(ByteBuffer in, int at) {
+    return in.get(at + KIND) & ((1 << KIND_BITS) - 1);
+  }
+
+  static int database(ByteBuffer in, int at) {
+    return Byte.toUnsignedInt(in.get(at + KIND)) >> KIND_BITS;
   }
 
   /** The event name of a change of the kind {@link ChangeKind#OBJECT}. */

@@ -60,7 +60,8 @@ public final class ChangeScan {
     return new ChangeTarget(
         ChangeLayout.kind(changes, at),
         ChangeLayout.table(changes, at),
-        ChangeLayout.name(changes, at));
+        ChangeLayout.name(changes, at),
+        ChangeLayout.database(changes, at));
   }
 
   /** How many bytes the current change takes. */

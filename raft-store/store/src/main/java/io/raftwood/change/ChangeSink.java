@@ -80,7 +80,7 @@ public interface ChangeSink {
    */
   void message(Message.Scope scope, int databases, Bytes channel, Bytes payload);
 
-  /** The sink of a Redis database other than 0. It has events, but no records to watch. */
+  /** The sink for the changes and events of {@code database}. */
   default ChangeSink inDatabase(int database) {
     return new DatabaseSink(database, this);
   }

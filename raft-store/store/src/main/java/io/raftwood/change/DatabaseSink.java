@@ -2,16 +2,16 @@ package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
 
-/** The sink of a Redis database other than 0; see {@link ChangeSink#inDatabase}. */
+/** The sink of one database; see {@link ChangeSink#inDatabase}. */
 record DatabaseSink(int database, ChangeSink group) implements ChangeSink {
   @Override
   public void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
-    // Only database 0 has records that HTTP clients can watch.
+    group.put(what.in(database), version, expiryMillis, row, valueAt);
   }
 
   @Override
   public void removed(ChangeTarget what, ChangeType how, long version) {
-    // as above
+    group.removed(what.in(database), how, version);
   }
 
   @Override
@@ -27,6 +27,11 @@ record DatabaseSink(int database, ChangeSink group) implements ChangeSink {
   @Override
   public void message(Message.Scope scope, int databases, Bytes channel, Bytes payload) {
     group.message(scope, databases, channel, payload);
+  }
+
+  @Override
+  public ChangeSink inDatabase(int other) {
+    return group.inDatabase(other);
   }
 
   @Override

@@ -15,6 +15,10 @@ public final class PendingChanges implements ChangeSink {
   private final ChangeBuffer events = new ChangeBuffer();
   private final KeyStamps stamps = new KeyStamps();
   private final boolean wanted;
+
+  /** A bit for each database whose keys are recorded. */
+  private int keyDatabases = 1;
+
   private long commandRevision;
   private long origin;
   private boolean published;
@@ -31,6 +35,21 @@ public final class PendingChanges implements ChangeSink {
   /** An instance that records nothing, for a state that cannot be watched. */
   public static PendingChanges unwanted() {
     return new PendingChanges(false);
+  }
+
+  /**
+   * From now on the changes of keys are recorded in database 0, and in those that have a bit in
+   * {@code databases}. Positions depend on this, so all replicas must switch at the same entry.
+   */
+  public void recordKeysOf(int databases) {
+    keyDatabases = databases | 1;
+  }
+
+  private boolean isRecorded(ChangeTarget what) {
+    return wanted
+        && (what.kind() != ChangeKind.KEY
+            || (keyDatabases & 1 << what.database()) != 0
+            || what.isFlushMarker());
   }
 
   /** The next events have this {@link KeyEvent#origin}. */
@@ -52,7 +71,7 @@ public final class PendingChanges implements ChangeSink {
 
   @Override
   public void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
-    if (wanted) {
+    if (isRecorded(what)) {
       records.add(
           ChangeType.PUT, new ChangeLayout.Content(what, version, expiryMillis, row, valueAt));
     }
@@ -60,7 +79,7 @@ public final class PendingChanges implements ChangeSink {
 
   @Override
   public void removed(ChangeTarget what, ChangeType how, long version) {
-    if (wanted) {
+    if (isRecorded(what)) {
       records.add(how, new ChangeLayout.Content(what, version, 0, Bytes.EMPTY, 0));
     }
   }

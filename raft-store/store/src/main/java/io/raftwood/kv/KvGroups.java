@@ -111,6 +111,14 @@ public interface KvGroups {
   }
 
   /**
+   * Has {@code group} report the changes of this view's keys to watchers from now on. Those of
+   * database 0 are always reported.
+   */
+  default CompletableFuture<Void> reportKeys(String group, RequestOptions options) {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /**
    * Queries the replica of {@code group} on {@code node}: once it has reached a read index if the
    * options ask for {@code LINEARIZABLE}, else however far behind it is. Fails with {@link
    * io.raftwood.raft.failure.GroupUnavailableException} if the node does not reply or runs no

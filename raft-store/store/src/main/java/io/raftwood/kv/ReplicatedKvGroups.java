@@ -1,12 +1,16 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.apply.WatchMark;
 import io.raftwood.slot.SlotRule;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** The {@link KvGroups} that encodes queries and routes them by group name. */
@@ -51,6 +55,10 @@ public final class ReplicatedKvGroups implements KvGroups {
 
     /** Like {@link KvGroups#nodes}. */
     List<String> nodes();
+
+    /** Executes a command in {@code group}. */
+    CompletableFuture<Replicated<Bytes>> write(
+        String group, Command command, RequestOptions options);
 
     /** Evaluates a query in {@code group}. */
     CompletableFuture<Replicated<Bytes>> read(String group, Query query, RequestOptions options);
@@ -104,6 +112,25 @@ public final class ReplicatedKvGroups implements KvGroups {
     return client
         .readReplica(node, group, encode(query), options)
         .thenApply(ReplicatedKvStore::decode);
+  }
+
+  @Override
+  public CompletableFuture<Void> reportKeys(String group, RequestOptions options) {
+    CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+    return database == 0
+        ? done
+        : client
+            .read(group, WatchMark.query(database), options)
+            .thenCompose(
+                found -> found.value().equals(WatchMark.MARKED) ? done : mark(group, options));
+  }
+
+  /** Only with a key does the router repeat a command after a change of leader. */
+  private CompletableFuture<Void> mark(String group, RequestOptions options) {
+    Optional<Bytes> key = Optional.of(Bytes.utf8(UUID.randomUUID().toString()));
+    return client
+        .write(group, WatchMark.command(database).withKey(key), options.withKey(key))
+        .thenAccept(_ -> {});
   }
 
   private Query encode(KvQuery query) {

@@ -29,6 +29,7 @@ public enum Family {
 
   /** {@link #TREE} in a database other than 0. */
   DATABASE_TREE(22),
+  WATCH_MARK(25),
   IF_CACHED(252),
   STAMP(253),
   TRANSACTION(254),

@@ -28,8 +28,12 @@ public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
   /** Hash tags, and no pins. */
   public static final SlotRule HASH_TAGS = new SlotRule(true, Map.of());
 
+  /** The last database. */
+  public static final int PINNABLE_MAX = 15;
+
   /** The number of a database that can be pinned. Database 0 shares hustdb's slots. */
-  public static final Layout<Integer> PINNABLE = f -> f.count(database -> database, 1, 15);
+  public static final Layout<Integer> PINNABLE =
+      f -> f.count(database -> database, 1, PINNABLE_MAX);
 
   private static final Layout<Map.Entry<Integer, Integer>> PIN =
       f ->
@@ -63,6 +67,14 @@ public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
 
   public SlotRule {
     pins = Map.copyOf(pins);
+  }
+
+  /**
+   * The rule that gives the trees of {@code database} their slots. A tree's slot is part of its
+   * number, so it cannot follow the cluster's switch for hash tags.
+   */
+  public static SlotRule ofTrees(int database) {
+    return database == 0 ? WHOLE_NAME : HASH_TAGS;
   }
 
   /** The layout of the rule that follows this one: a flag, unless the pins change. */
@@ -110,6 +122,17 @@ public record SlotRule(boolean hashTags, Map<Integer, Integer> pins) {
       return hashTags ? HASH_TAGS : WHOLE_NAME;
     }
     return new SlotRule(false, Map.of(0, slot));
+  }
+
+  /**
+   * Whether {@code next} can take a name of {@code database} from {@code slots}, or give them one.
+   */
+  public boolean differsFrom(SlotRule next, int database, SlotRange slots) {
+    Integer before = pins.get(database);
+    Integer after = next.pins.get(database);
+    return before != null && after != null
+        ? slots.contains(before) != slots.contains(after)
+        : !in(database).equals(next.in(database));
   }
 
   /** The slot of all names, if this is the rule {@link #in} a pinned database. */

@@ -5,7 +5,6 @@ import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
-import io.raftwood.change.ChangeTarget;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -85,8 +84,7 @@ final class ChangePages {
   }
 
   private static boolean takes(ChangeFilter filter, ChangeScan walk) {
-    ChangeTarget subject = walk.subject();
-    return filter.takes(subject.kind(), subject.table(), subject.name());
+    return filter.takes(walk.subject());
   }
 
   private static boolean isFull(long taken, int bytesMax, long looked) {

@@ -7,6 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.Query;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -36,7 +37,7 @@ sealed interface ChangeRequest {
       writePlace(out, from);
       out.u32(bytesMax).u8(kinds(filter.kinds()));
       out.u8(filter.table().isPresent() ? 1 : 0).sized(filter.table().orElse(Bytes.EMPTY));
-      return out.u8(filter.exact() ? 1 : 0).raw(filter.name()).toBytes();
+      return out.u8(filter.database() << 1 | (filter.exact() ? 1 : 0)).raw(filter.name()).toBytes();
     }
   }
 
@@ -126,9 +127,14 @@ sealed interface ChangeRequest {
     Set<ChangeKind> kinds = kinds(in.u8());
     boolean ofTable = readFlag(in);
     Bytes table = in.sized();
-    boolean exact = readFlag(in);
+    int flags = in.u8();
+    int database = flags >> 1;
+    if (database >= KvLimits.DATABASES) {
+      throw new MalformedBytesException("no database has the number " + database);
+    }
+    boolean exact = (flags & 1) != 0;
     return new ChangeFilter(
-        kinds, ofTable ? Optional.of(table) : Optional.empty(), in.rest(), exact);
+        kinds, ofTable ? Optional.of(table) : Optional.empty(), in.rest(), exact, database);
   }
 
   private static int kinds(Set<ChangeKind> kinds) {

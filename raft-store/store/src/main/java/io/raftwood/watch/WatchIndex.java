@@ -25,8 +25,8 @@ final class WatchIndex {
   /** The number of subscriptions for each prefix length, with or without a table. */
   private final TreeMap<Integer, Integer> lengths = new TreeMap<>();
 
-  /** Names in a table, or wherever they are. */
-  private record Wanted(Optional<Bytes> table, Bytes name) {}
+  /** Names in a table, or anywhere in their database. */
+  private record Wanted(int database, Optional<Bytes> table, Bytes name) {}
 
   void add(Subscription subscription) {
     if (!all.add(subscription)) {
@@ -58,7 +58,7 @@ final class WatchIndex {
   }
 
   private static Wanted wanted(ChangeFilter filter) {
-    return new Wanted(filter.table(), filter.name());
+    return new Wanted(filter.database(), filter.table(), filter.name());
   }
 
   Collection<Subscription> all() {
@@ -79,9 +79,9 @@ final class WatchIndex {
 
   private void find(Optional<Bytes> table, ChangeTarget subject, Consumer<Subscription> found) {
     Bytes name = subject.name();
-    tell(exact.getOrDefault(new Wanted(table, name), Set.of()), subject, found);
+    tell(exact.getOrDefault(new Wanted(subject.database(), table, name), Set.of()), subject, found);
     for (int length : lengths.headMap(name.length(), true).keySet()) {
-      Wanted prefix = new Wanted(table, name.slice(0, length));
+      Wanted prefix = new Wanted(subject.database(), table, name.slice(0, length));
       tell(prefixes.getOrDefault(prefix, Set.of()), subject, found);
     }
   }
@@ -89,13 +89,9 @@ final class WatchIndex {
   private static void tell(
       Set<Subscription> wanting, ChangeTarget subject, Consumer<Subscription> found) {
     for (Subscription one : wanting) {
-      if (takes(one, subject)) {
+      if (one.filter().takes(subject)) {
         found.accept(one);
       }
     }
-  }
-
-  private static boolean takes(Subscription one, ChangeTarget subject) {
-    return one.filter().takes(subject.kind(), subject.table(), subject.name());
   }
 }

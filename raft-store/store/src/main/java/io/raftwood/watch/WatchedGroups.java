@@ -39,7 +39,10 @@ public record WatchedGroups(ClusterMap map) {
 
   /** The slot that places all that {@code filter} takes of {@code kind}, if there is just one. */
   private Optional<Integer> slotOf(ChangeKind kind, ChangeFilter filter) {
-    SlotRule rule = map.sharding().rule();
+    SlotRule rule = map.sharding().rule().in(filter.database());
+    if (rule.pin().isPresent()) {
+      return Optional.of(rule.pin().getAsInt());
+    }
     Optional<Bytes> table = filter.table();
     Optional<Bytes> name = filter.exact() ? Optional.of(filter.name()) : Optional.empty();
     return switch (kind) {
@@ -49,7 +52,7 @@ public record WatchedGroups(ClusterMap map) {
               ? Optional.empty()
               : table.flatMap(rule::tagOf).or(() -> name).map(Slot::of);
       case SORTED_SET_MEMBER -> table.map(rule::slotOf);
-      case TREE -> table.map(Slot::of);
+      case TREE -> table.map(SlotRule.ofTrees(filter.database())::slotOf);
       default -> Optional.empty();
     };
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -58,6 +59,12 @@ class ReplicatedKvGroupsTest {
     @Override
     public List<String> nodes() {
       return List.of("n1", "n2");
+    }
+
+    @Override
+    public CompletableFuture<Replicated<Bytes>> write(
+        String group, Command command, RequestOptions options) {
+      throw new AssertionError("a query writes nothing");
     }
 
     @Override

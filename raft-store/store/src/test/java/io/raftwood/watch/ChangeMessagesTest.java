@@ -32,6 +32,7 @@ class ChangeMessagesTest {
         List.of(
             new ChangeRequest.Read("data-0", PLACE, ChangeFilter.ALL, 1000),
             new ChangeRequest.Read("data-0", ChangePosition.FIRST, wanted, 0),
+            new ChangeRequest.Read("data-0", PLACE, wanted.in(15), 0),
             new ChangeRequest.Read("data-0", PLACE, ChangeFilter.EVENTS, 1000),
             new ChangeRequest.Await("data-0", PLACE),
             new ChangeRequest.End("cache-0-e12"),
@@ -43,6 +44,17 @@ class ChangeMessagesTest {
     }
     decoder.refusesOtherLengths(new ChangeRequest.End("data-0").encode());
     decoder.refuses(Bytes.of(2, 2, 1, 'g'));
+  }
+
+  @Test
+  void filtersOfDatabaseZeroKeepTheBytesOfLevelNine() {
+    Bytes all = new ChangeRequest.Read("g", PLACE, ChangeFilter.ALL, 0).encode();
+    ChangeFilter key =
+        ChangeFilter.exact(EnumSet.of(ChangeKind.KEY), Optional.empty(), Bytes.of(7));
+    Bytes one = new ChangeRequest.Read("g", PLACE, key, 0).encode();
+
+    assertThat(all.slice(all.length() - 4)).isEqualTo(Bytes.of(63, 0, 0, 0));
+    assertThat(one.slice(one.length() - 5)).isEqualTo(Bytes.of(1, 0, 0, 1, 7));
   }
 
   @Test

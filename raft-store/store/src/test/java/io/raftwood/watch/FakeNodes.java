@@ -71,6 +71,14 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
       show();
     }
 
+    void putIn(int database, String key) {
+      pending.recordKeysOf(1 << database);
+      pending.begin(++revision, revision);
+      ChangeTarget subject = new ChangeTarget(ChangeKind.KEY, Bytes.EMPTY, Bytes.utf8(key));
+      pending.inDatabase(database).put(subject, revision, 0, Bytes.utf8("value"));
+      show();
+    }
+
     private void report(String... keys) {
       for (String key : keys) {
         revision++;

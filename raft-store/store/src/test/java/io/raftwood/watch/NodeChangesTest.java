@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who watches at one node, whatever that and the others have. */
 class NodeChangesTest {
@@ -177,6 +179,30 @@ class NodeChangesTest {
     }
     Await.until(LIMIT, seen::toString, () -> seen.addAll(reader.names()) || seen.size() == 5);
     assertThat(seen).containsExactly("k0", "k1", "k2", "k3", "k4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void databasesStayApartInOwnFetchedAndMirroredChanges(int node) {
+    NodeChanges feed = nodes.feed(node);
+    nodes.put("a");
+    nodes.replicas.values().forEach(replica -> replica.putIn(15, "b"));
+    Reader usual = new Reader(feed, prefix(""), ChangePosition.behind(0), () -> {});
+    Reader last = new Reader(feed, prefix("").in(15), ChangePosition.behind(0));
+    assertThat(usual.names()).containsExactly("a");
+    assertThat(last.names()).containsExactly("b");
+    Await.until(LIMIT, () -> "no ring", () -> feed.ring(GROUP).isPresent());
+    assertThat(last.names()).isEmpty();
+    int before = wakes.get();
+
+    nodes.replicas.values().forEach(replica -> replica.putIn(3, "c"));
+    nodes.replicas.values().forEach(replica -> replica.putIn(15, "d"));
+
+    awaitWake(before);
+    List<String> seen = new ArrayList<>();
+    Await.until(LIMIT, seen::toString, () -> seen.addAll(last.names()));
+    assertThat(seen).containsExactly("d");
+    assertThat(usual.names()).isEmpty();
   }
 
   @Test

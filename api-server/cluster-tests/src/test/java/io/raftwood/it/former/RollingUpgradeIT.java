@@ -167,7 +167,13 @@ class RollingUpgradeIT {
   private static void assertDatabasesAreRefused(ProcessCluster cluster) throws Exception {
     for (int node = 0; node < cluster.size(); node++) {
       for (String call :
-          List.of("put?key=k&val=v", "cache/put?key=k&val=v", "flush", "watch?wait=1")) {
+          List.of(
+              "put?key=k&val=v",
+              "cache/put?key=k&val=v",
+              "flush",
+              "watch?wait=0s",
+              "watch?kind=tree&wait=0s",
+              "watch?kind=cache&wait=0s")) {
         assertThat(new PlainHttp(cluster).status(node, "POST", "/db/3/" + call, "", ""))
             .as(call)
             .isIn(404, 503);

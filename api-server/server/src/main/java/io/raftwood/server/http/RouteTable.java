@@ -90,6 +90,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
             new InfoHandler(admin).routes(),
             new SlotTableHandler(admin, shared.settings()).routes(),
             new RedisKeysHandler(stores.redis(), stores.bundles(), shared.longReads()).routes(),
+            watches(registry),
             List.of(new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", redis)));
     List<List<Route>> byDatabase =
         IntStream.range(0, KvLimits.DATABASES)
@@ -98,7 +99,6 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
     List<Route> plain =
         concat(
             byDatabase.getFirst(),
-            watches(registry),
             new ServiceHandler(admin, registry, shared::isLeaving).routes(),
             administration(passwords),
             new ConsoleFiles().routes());
@@ -159,7 +159,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
     return new WatchHandler(
             stores.changes(),
             stores.events(),
-            stores.groups(),
+            database -> stores.databases().apply(database).groups(),
             stores.cache().store(),
             shared.settings(),
             shared.budget().account(),

@@ -18,6 +18,7 @@ import io.raftwood.kv.machine.RecordMover;
 import io.raftwood.kv.machine.SweepMachine;
 import io.raftwood.kv.machine.Sweeper;
 import io.raftwood.kv.redis.ExpiryCounts;
+import io.raftwood.raft.apply.WatchMark;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.RowSweep;
@@ -108,6 +109,7 @@ public record GroupMachines(
         new EvictionMachine(),
         new MeasurementMachine(),
         new KeyLimitMachine(),
+        new WatchMark(),
         new SubscriptionMachine(),
         trees,
         new DatabaseMachine(trees),

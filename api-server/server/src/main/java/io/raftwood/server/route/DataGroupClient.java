@@ -8,6 +8,7 @@ import io.raftwood.cluster.Sharding;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -81,6 +82,12 @@ public final class DataGroupClient implements ReplicatedKvGroups.Client {
   @Override
   public List<String> nodes() {
     return cluster.nodes().stream().map(NodeRecord::name).toList();
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> write(
+      String group, Command command, RequestOptions options) {
+    return router.write(group, command, options);
   }
 
   @Override

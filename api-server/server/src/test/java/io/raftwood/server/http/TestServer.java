@@ -167,6 +167,11 @@ public final class TestServer implements AutoCloseable {
     return endpoint.routes().plain().all();
   }
 
+  /** How many watch records. */
+  public int watchers() {
+    return changes.watchers();
+  }
+
   /** What ports of other protocols share. */
   public SharedContext shared() {
     return endpoint.shared();

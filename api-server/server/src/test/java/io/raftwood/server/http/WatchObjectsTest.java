@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code /watch?kind=object} over HTTP. */
 class WatchObjectsTest {
@@ -43,12 +46,34 @@ class WatchObjectsTest {
     try (TestServer server = new TestServer(TestServer.settings());
         WatchClient usual = new WatchClient(server, "/watch")) {
       String ofRecords = "from=" + usual.next().getString("cursor");
-      for (String bad : List.of("db=16", "db=-1", "db=x", "tb=t", "from=start", ofRecords)) {
+      for (String bad :
+          List.of("db=16", "db=-1", "db=x", "database=1", "tb=t", "from=start", ofRecords)) {
         try (WatchClient refused = new WatchClient(server, "/watch?kind=object&" + bad)) {
           assertThat(refused.header("Error"))
               .isEqualTo("malformed-parameter:" + bad.substring(0, bad.indexOf('=')));
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/watch, db=1",
+    "/db/2/watch, db=1",
+    "/db/2/watch, kind=object&db=1",
+    "/db/0/watch, kind=object&db=1"
+  })
+  void anotherDatabaseIsRefusedInTheQueryAndInAForm(String path, String parameters)
+      throws IOException {
+    byte[] form = parameters.getBytes(StandardCharsets.UTF_8);
+    try (TestServer server = new TestServer(TestServer.settings());
+        RawClient client = server.connect()) {
+      assertThat(server.ask("GET", path + "?" + parameters).header("Error"))
+          .startsWith("wrong-database:");
+      String type = "Content-Type: application/x-www-form-urlencoded";
+      client.send(
+          RawClient.head("POST", path, type, "Content-Length: " + form.length) + parameters);
+      assertThat(client.read(false).orElseThrow().header("Error")).startsWith("wrong-database:");
     }
   }
 }

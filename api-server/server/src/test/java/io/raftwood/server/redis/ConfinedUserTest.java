@@ -125,6 +125,16 @@ class ConfinedUserTest {
   }
 
   @Test
+  void aWatchEndsWithTheLossOfItsDatabase() throws Exception {
+    try (RawClient client = server.http.connect()) {
+      client.send(RawClient.head("GET", "/db/2/watch?wait=1m", LOGIN));
+      TestServer.await("it waits", () -> server.http.watchers() == 1);
+      server.http.confine("shop", DatabaseSet.of(0, 1));
+      assertThat(client.read(false).orElseThrow().status()).isEqualTo(403);
+    }
+  }
+
+  @Test
   void httpServesTheUsersDatabases() throws Exception {
     assertThat(post("shop", "/redis?db=2", "SET k v")).isEqualTo("+OK");
     assertThat(post("shop", "/redis/keys?db=2", "")).contains("aw==");
@@ -133,7 +143,12 @@ class ConfinedUserTest {
       client.send(RawClient.head("GET", "/watch?kind=object&db=2", LOGIN));
       assertThat(client.read(true).orElseThrow().status()).isEqualTo(200);
     }
-    assertThat(post("shop", "/watch?db=2", "")).isEqualTo("forbidden:database 0");
+    assertThat(post("shop", "/watch?db=2", "")).startsWith("wrong-database:");
+    assertThat(post("shop", "/watch", "")).isEqualTo("forbidden:database 0");
+    assertThat(post("shop", "/db/9/watch", "")).isEqualTo("forbidden:database 9");
+    assertThat(post("shop+9", "/watch?kind=object", "")).isEqualTo("forbidden:database 9");
+    assertThat(post("shop+2", "/watch?kind=object&wait=0s", "")).contains("cursor");
+    assertThat(post("shop+2", "/watch?wait=0s", "")).contains("cursor");
     server.http.confine("shop", DatabaseSet.of(0));
     assertThat(post("shop", "/get?key=k", "")).isEqualTo("not-found");
     assertThat(post("shop", "/watch?kind=object", "")).isEqualTo("forbidden:database 1");

@@ -90,7 +90,9 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
         Databases.used(group).stream()
             .filter(database -> database >= first)
             .filter(database ->
-                isForTags() ? rule.pinOf(database).isEmpty() : canMove(database, present))
+                isForTags()
+                    ? rule.pinOf(database).isEmpty()
+                    : present.differsFrom(rule, database, slots))
             .toList();
     if (left.isEmpty()) {
       return new Page("", Bytes.EMPTY);
@@ -101,22 +103,13 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
     }
     int database = left.get(0);
     Optional<Page> page =
-        isPinnedHere(database, rule)
-            ? Optional.empty()
-            : search(Databases.in(database, group), database);
+        isPinnedHere(database) ? Optional.empty() : search(Databases.in(database, group), database);
     return page.orElseGet(
         () -> new Page("", left.size() > 1 ? Bytes.of(left.get(1)) : Bytes.EMPTY));
   }
 
-  /** Whether the new rule can take a name of {@code database} from the group, or give it one. */
-  private boolean canMove(int database, SlotRule present) {
-    return present.pinOf(database).isPresent() && rule.pinOf(database).isPresent()
-        ? isPinnedHere(database, present) != isPinnedHere(database, rule)
-        : !present.in(database).equals(rule.in(database));
-  }
-
-  private boolean isPinnedHere(int database, SlotRule under) {
-    return under.pinOf(database).stream().anyMatch(slots::contains);
+  private boolean isPinnedHere(int database) {
+    return rule.pinOf(database).stream().anyMatch(slots::contains);
   }
 
   /** Empty at the end of the database. */

@@ -19,6 +19,7 @@ import io.raftwood.kv.row.RowKeys;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.TestFault;
+import io.raftwood.raft.apply.WatchMark;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
@@ -145,7 +146,8 @@ public final class DatabaseFlush {
     boolean besideTables = hasTables(database);
     // Pages report every key too, and might never shrink the database to the group's share.
     FlushedKeys lister = besideTables ? unshared : flushed;
-    Optional<List<FlushedKeys.Key>> keys = lister.list(database, number == 0 || besideTables);
+    Optional<List<FlushedKeys.Key>> keys =
+        lister.list(database, besideTables || WatchMark.isSet(group, number));
     if (keys.isPresent()) {
       keys.get().forEach(key -> forget(database, key, besideTables));
     } else if (besideTables) {

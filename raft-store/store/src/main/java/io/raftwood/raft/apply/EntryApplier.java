@@ -104,6 +104,7 @@ public final class EntryApplier {
     level = LevelRow.read(view);
     ownership = OwnershipRow.read(view);
     idempotency.load(view);
+    changes.recordKeysOf(WatchMark.read(view));
   }
 
   /**
@@ -231,6 +232,9 @@ public final class EntryApplier {
     List<Bytes> results = new ArrayList<>(commands.size());
     for (Command command : commands) {
       results.add(round.apply(command));
+      if (command.family() == Family.WATCH_MARK.id()) {
+        changes.recordKeysOf(WatchMark.read(batch));
+      }
     }
     purgeable.addAndGet(round.budget.purgeable());
     idempotency.purge(batch, start.clockMillis(), round.commands + PURGE_SURPLUS);
@@ -493,7 +497,9 @@ public final class EntryApplier {
 
     @Override
     public AppliedEntry adoptRule(KernelCommand.AdoptRule command) {
-      return own(batch, next, OwnershipChanges.adopted(ownership, command));
+      Ownership adopted = OwnershipChanges.adopted(ownership, command);
+      return own(
+          batch, new MovedDatabases(ownership, adopted).report(changes, next, level), adopted);
     }
 
     @Override

@@ -18,7 +18,9 @@ enum KernelRow {
   /** The {@link TimeRow}; the whole key. */
   TIME(4),
   /** The {@link OwnershipRow}; the whole key. */
-  OWNERSHIP(5);
+  OWNERSHIP(5),
+  /** The {@link WatchMark}s; the whole key. */
+  WATCH_MARKS(6);
 
   private final int tag;
 

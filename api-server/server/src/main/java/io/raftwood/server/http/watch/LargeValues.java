@@ -2,6 +2,7 @@ package io.raftwood.server.http.watch;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheId;
+import io.raftwood.cache.CachePayload;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResult;
@@ -9,6 +10,7 @@ import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.kv.DatabasePayload;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
@@ -31,11 +33,13 @@ import java.util.function.Supplier;
 /** Reads values that are too large to be kept with their changes. Thread-safe. */
 final class LargeValues {
   private final ChangeFeed feed;
+  private final int database;
   private final boolean wanted;
 
   /** Reads nothing unless values are {@code wanted}. */
-  LargeValues(ChangeFeed feed, boolean wanted) {
+  LargeValues(ChangeFeed feed, int database, boolean wanted) {
     this.feed = feed;
+    this.database = database;
     this.wanted = wanted;
   }
 
@@ -100,31 +104,33 @@ final class LargeValues {
         Optional.of(change.withValue(value(change, found.result()))));
   }
 
-  private static ChangeFilter same(Change change) {
-    return ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name());
+  private ChangeFilter same(Change change) {
+    return ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name())
+        .in(database);
   }
 
-  private static Query query(Change change) {
+  private Query query(Change change) {
     switch (change.kind()) {
       case KEY:
         return record(RecordId.key(change.name()));
       case HASH_FIELD:
         return record(RecordId.field(change.table(), change.name()));
       case TREE:
-        return new Query(
-            Family.TREE.id(),
-            TreeQueryCodec.encode(new TreeQuery.Get(new TreeId(change.table()), change.name())));
+        TreeQuery get = new TreeQuery.Get(new TreeId(change.table()), change.name());
+        return DatabasePayload.wrap(
+            database, new Query(Family.TREE.id(), TreeQueryCodec.encode(get)));
       case CACHE:
+        CacheQuery cached = new CacheQuery.Get(new CacheId(change.table(), change.name()));
         return new Query(
-            Family.CACHE.id(),
-            CacheQueryCodec.encode(new CacheQuery.Get(new CacheId(change.table(), change.name()))));
+            Family.CACHE.id(), new CachePayload(database, CacheQueryCodec.encode(cached)).encode());
       default:
         throw new IllegalStateException("no long value: " + change.kind());
     }
   }
 
-  private static Query record(RecordId id) {
-    return new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id)));
+  private Query record(RecordId id) {
+    return DatabasePayload.wrap(
+        database, new Query(Family.KV.id(), KvQueryCodec.encode(new KvQuery.Get(id))));
   }
 
   private static Optional<Bytes> value(Change change, Bytes result) {

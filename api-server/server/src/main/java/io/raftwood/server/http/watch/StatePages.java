@@ -5,7 +5,9 @@ import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
+import io.raftwood.kv.DatabasePayload;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
@@ -198,12 +200,16 @@ final class StatePages {
           boolean more = page.more() && !isBehind(entries.getLast().key(), filter.name());
           return new Page(
               entries.stream()
-                  .filter(entry -> filter.takes(ChangeKind.TREE, from.table(), entry.key()))
+                  .filter(entry -> isWanted(from.table(), entry.key()))
                   .map(entry -> put(from.table(), entry, found.place()))
                   .toList(),
               Optional.of(more ? from.behind(entries.getLast().key()) : from.behindTable()),
               Optional.of(found.place()));
         });
+  }
+
+  private boolean isWanted(Bytes tree, Bytes key) {
+    return filter.takes(new ChangeTarget(ChangeKind.TREE, tree, key, filter.database()));
   }
 
   /** A key shortly before {@code name}: the start of a tree range is exclusive. */
@@ -244,13 +250,19 @@ final class StatePages {
   /** A query's result, and the position at which it was read. */
   private record Moment<T>(T value, ChangePosition place) {}
 
+  private CompletableFuture<ChangeFeed.Placed> ask(
+      InitialStateCursor from, Family family, Bytes query) {
+    return feed.query(
+        from.group(), DatabasePayload.wrap(filter.database(), new Query(family.id(), query)));
+  }
+
   private CompletableFuture<Moment<KvResult>> ask(InitialStateCursor from, KvQuery query) {
-    return feed.query(from.group(), new Query(Family.KV.id(), KvQueryCodec.encode(query)))
+    return ask(from, Family.KV, KvQueryCodec.encode(query))
         .thenApply(found -> new Moment<>(KvResultCodec.decode(found.result()), place(from, found)));
   }
 
   private CompletableFuture<Moment<TreeResult>> askTrees(InitialStateCursor from, TreeQuery query) {
-    return feed.query(from.group(), new Query(Family.TREE.id(), TreeQueryCodec.encode(query)))
+    return ask(from, Family.TREE, TreeQueryCodec.encode(query))
         .thenApply(
             found -> new Moment<>(TreeResultCodec.decode(found.result()), place(from, found)));
   }

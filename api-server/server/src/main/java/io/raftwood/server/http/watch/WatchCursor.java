@@ -19,8 +19,8 @@ import java.util.zip.CRC32C;
  * @param groups the position in each group that was read; few
  * @param states the progress of the initial state: in the group being read, then in those split off
  *     it meanwhile; none = complete, or not requested
- * @param slotEpoch up to which splits were followed. Encoded only together with a state: otherwise
- *     every group that the cursor lacks is new
+ * @param slotEpoch up to which splits were followed. In database 0 it is encoded only together with
+ *     a state: otherwise every group that the cursor lacks is new
  */
 record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int slotEpoch) {
   private static final int FORMAT = 1;
@@ -111,14 +111,15 @@ record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int sl
    *
    * @param cluster the {@link #mark} of the cluster
    * @param selection what is watched; the cursor is of no use for anything else
+   * @param pinnable whether a pin can lead the watch to an old group, which must not pass for new
    */
-  String text(int cluster, Bytes selection) {
+  String text(int cluster, Bytes selection, boolean pinnable) {
     ByteWriter body = new ByteWriter().u8(FORMAT).u32(cluster);
     body.varint(groups.size());
     for (InGroup one : groups) {
       body.text(one.group()).varint(one.place().revision()).varint(one.place().number());
     }
-    if (states.isEmpty()) {
+    if (states.isEmpty() && (slotEpoch == 0 || !pinnable)) {
       body.u8(NO_STATE);
     } else if (slotEpoch == 0) {
       body.u8(ONE_STATE);

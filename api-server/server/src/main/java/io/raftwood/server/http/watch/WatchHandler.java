@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheStore;
+import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.kv.KvGroups;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** {@code watch}: the changes that match a client's filter. Runs on I/O threads. */
 public final class WatchHandler {
@@ -31,6 +33,7 @@ public final class WatchHandler {
 
   private final Source records;
   private final Source events;
+  private final IntFunction<KvGroups> databases;
   private final KvGroups groups;
   private final CacheStore cache;
   private final WatchParameters parameters;
@@ -42,18 +45,19 @@ public final class WatchHandler {
   private record Source(ChangeFeed feed, QuorumProbes probes) {}
 
   /**
-   * Serves {@code changes} and {@code events}; reads of {@code groups} and {@code cache} show
+   * Serves {@code changes} and {@code events}; reads of {@code databases} and {@code cache} show
    * whether the feeds are current.
    */
   public WatchHandler(
       ChangeFeed changes,
       ChangeFeed events,
-      KvGroups groups,
+      IntFunction<KvGroups> databases,
       CacheStore cache,
       HttpSettings settings,
       ByteBudget account,
       PrometheusRegistry registry) {
-    this.groups = groups;
+    this.databases = databases;
+    this.groups = databases.apply(0);
     this.parameters = new WatchParameters(settings.limits());
     this.settings = settings.watch();
     this.request = settings.timeouts().request();
@@ -77,12 +81,15 @@ public final class WatchHandler {
     WatchSpec order = parameters.read(call, cluster);
     call.requireDatabases(order.databases());
     Bytes selection = WatchSpec.selection(order.filter());
-    Function<WatchCursor, String> cursors = cursor -> cursor.text(cluster, selection);
+    boolean pinnable = order.isPinnable();
+    Function<WatchCursor, String> cursors = cursor -> cursor.text(cluster, selection, pinnable);
     boolean cached = order.filter().kinds().contains(ChangeKind.CACHE);
     Source source = order.filter().kinds().contains(ChangeKind.OBJECT) ? events : records;
     ChangeFeed feed = source.feed();
     Executor executor = call.executor();
-    QuorumProbes.Read read = group -> cached ? readCache(executor) : read(group, executor);
+    // The watchers of all databases share the probes.
+    QuorumProbes.Read read =
+        group -> cached ? readCache(0, executor) : read(groups, group, linearizable(executor));
 
     Watchers.Registration seat =
         watchers.enter(
@@ -90,15 +97,31 @@ public final class WatchHandler {
     Watch watch = new Watch(call, order, cursors, seat, settings);
     call.hold(watch);
     Function<String, CompletableFuture<ChangePosition>> newest =
-        cached ? group -> read.of(group).thenCompose(first -> feed.end(group)) : read::of;
+        group -> start(call, order.filter(), group);
     watch.start(wake -> new WatchScan(feed, order, newest, seat, wake));
   }
 
+  /**
+   * The position from which {@code group} reports all that {@code filter} takes. It is read in the
+   * request's database, which a cluster of too low a level refuses.
+   */
+  private CompletableFuture<ChangePosition> start(
+      ApiExchange call, ChangeFilter filter, String group) {
+    if (filter.kinds().contains(ChangeKind.CACHE)) {
+      return readCache(call.database(), call.executor())
+          .thenCompose(_ -> records.feed().end(group));
+    }
+    KvGroups own = databases.apply(call.database());
+    RequestOptions options = linearizable(call.executor());
+    return filter.kinds().contains(ChangeKind.KEY)
+        ? own.reportKeys(group, options).thenCompose(_ -> read(own, group, options))
+        : read(own, group, options);
+  }
+
   /** A position after every write that was acknowledged so far. */
-  private CompletableFuture<ChangePosition> read(String group, Executor executor) {
-    RequestOptions options = linearizable(executor);
-    return groups
-        .revision(group, options)
+  private CompletableFuture<ChangePosition> read(
+      KvGroups view, String group, RequestOptions options) {
+    return view.revision(group, options)
         .thenApply(ChangePosition::behind)
         .thenCompose(place -> awaitChild(group, options.deadline()).thenApply(shown -> place));
   }
@@ -121,8 +144,9 @@ public final class WatchHandler {
   }
 
   /** Only checks the quorum: the cache does not report its revision. */
-  private CompletableFuture<ChangePosition> readCache(Executor executor) {
+  private CompletableFuture<ChangePosition> readCache(int database, Executor executor) {
     return cache
+        .in(database)
         .query(ANY_CACHED, linearizable(executor))
         .thenApply(response -> ChangePosition.FIRST);
   }

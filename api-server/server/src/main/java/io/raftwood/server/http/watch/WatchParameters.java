@@ -13,6 +13,7 @@ import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.DatabaseParameter;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.RequestParameters;
@@ -42,7 +43,7 @@ final class WatchParameters {
   /** What {@code call} asks for; {@code cluster} is this one's {@link WatchCursor#mark}. */
   WatchSpec read(ApiExchange call, int cluster) {
     RawQuery query = FormBody.parameters(call, limits.parametersMax());
-    ChangeFilter filter = filter(query);
+    ChangeFilter filter = filter(call, query);
     Optional<String> resumed = call.header(RESUMED).filter(id -> !id.isEmpty());
     String from = resumed.or(() -> parameters.raw(query, "from")).orElse("now");
     boolean state = resumed.isEmpty() && from.equals("start");
@@ -76,23 +77,29 @@ final class WatchParameters {
     }
   }
 
-  private ChangeFilter filter(RawQuery query) {
+  private ChangeFilter filter(ApiExchange call, RawQuery query) {
     Optional<Bytes> table = parameters.decoded(query, "tb", TreeLimits.TREE_ID_BYTES_MAX);
     Set<ChangeKind> kinds = kinds(query, table);
-    if (kinds.contains(ChangeKind.OBJECT)) {
+    boolean objects = kinds.contains(ChangeKind.OBJECT);
+    if (objects && call.namedDatabase().isEmpty()) {
       table = database(query).map(KeyEvent::table);
+    } else {
+      DatabaseParameter.check(call, query);
+      table = objects ? Optional.of(KeyEvent.table(call.database())) : table;
     }
     Optional<Bytes> key = parameters.decoded(query, "key", KvLimits.MEMBER_BYTES_MAX);
     Optional<Bytes> prefix = parameters.decoded(query, "prefix", KvLimits.MEMBER_BYTES_MAX);
     if (key.isPresent() && prefix.isPresent()) {
       throw malformed("prefix");
     }
-    return key.isPresent()
-        ? ChangeFilter.exact(kinds, table, key.get())
-        : ChangeFilter.prefix(kinds, table, prefix.orElse(Bytes.EMPTY));
+    Bytes name = key.or(() -> prefix).orElse(Bytes.EMPTY);
+    return new ChangeFilter(kinds, table, name, key.isPresent(), objects ? 0 : call.database());
   }
 
   private Optional<Integer> database(RawQuery query) {
+    if (query.mentions("database")) {
+      throw malformed("database");
+    }
     return parameters
         .raw(query, "db")
         .map(given -> (int) parameters.requiredUpTo(KvLimits.DATABASES - 1, query, "db"));

@@ -34,6 +34,7 @@ final class WatchScan implements AutoCloseable {
 
   private final ChangeFeed feed;
   private final ChangeFilter filter;
+  private final boolean pinnable;
   private final Watcher watcher;
   private final PendingPage page;
   private final LargeValues values;
@@ -73,9 +74,10 @@ final class WatchScan implements AutoCloseable {
       Runnable wake) {
     this.feed = feed;
     this.filter = order.filter();
+    this.pinnable = order.isPinnable();
     this.page = new PendingPage(new StatePages(feed, filter, order.withValues()), seat);
     this.newest = newest;
-    this.values = new LargeValues(feed, order.withValues());
+    this.values = new LargeValues(feed, filter.database(), order.withValues());
     this.seat = seat;
     this.opening = order.start() == Start.NOW;
     this.cursor = order.cursor();
@@ -248,8 +250,9 @@ final class WatchScan implements AutoCloseable {
   /** A group that came later is followed from its beginning. */
   private CompletableFuture<Step> begin(String group) {
     if (cursor.state().isEmpty() && !opening) {
-      if (!lineage.map().childrenOf(group).isEmpty()) {
-        // A new slot rule has led back to a parent, whose changes may have been sent already.
+      if (pinnable || !lineage.map().childrenOf(group).isEmpty()) {
+        // A new slot rule has led to a group that may not have reported the database's keys, or to
+        // a parent, whose changes may have been sent already.
         throw new GoneException(ChangeRead.Reason.TOO_OLD);
       }
       cursor = cursor.with(group, ChangePosition.FIRST);

@@ -33,7 +33,12 @@ record WatchSpec(
   DatabaseSet databases() {
     return filter.kinds().contains(ChangeKind.OBJECT)
         ? filter.table().map(table -> DatabaseSet.of(table.at(0))).orElse(DatabaseSet.ALL)
-        : DatabaseSet.of(0);
+        : DatabaseSet.of(filter.database());
+  }
+
+  /** Whether a pin can place what is watched. */
+  boolean isPinnable() {
+    return filter.database() != 0 && !filter.kinds().contains(ChangeKind.CACHE);
   }
 
   /** What cursors of a watch by {@code filter} are bound to. */
@@ -41,7 +46,7 @@ record WatchSpec(
     int kinds = filter.kinds().stream().map(ChangeKind::number).mapToInt(bit -> 1 << bit).sum();
     return new ByteWriter()
         .u8(kinds)
-        .u8(filter.exact() ? 1 : 0)
+        .u8(filter.database() << 1 | (filter.exact() ? 1 : 0))
         .sized(filter.table().orElse(Bytes.EMPTY))
         .raw(filter.name())
         .toBytes();

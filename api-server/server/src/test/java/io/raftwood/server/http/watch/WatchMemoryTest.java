@@ -52,7 +52,7 @@ class WatchMemoryTest implements WatchMemory.Budget {
         InitialStateCursor.before("data-0").behind(Bytes.wrap(new byte[2 << 20]));
     WatchCursor cursor = WatchCursor.NOWHERE.with(Optional.of(state));
     assertThat(memory.admit(changes(1, cursor), 0)).isEqualTo(1);
-    assertThat(taken).isGreaterThan(cursor.text(0, Bytes.EMPTY).length());
+    assertThat(taken).isGreaterThan(cursor.text(0, Bytes.EMPTY, true).length());
   }
 
   private static List<WatchScan.Sent> changes(int valueBytes, WatchCursor cursor) {
