@@ -29,9 +29,6 @@ public interface ApiRefusals {
               + "; 'raftwood admin level' says what is missing";
       case "wrong-database" ->
           "the node refuses this database: " + detail + "; see --db and --user";
-      case "database-full" ->
-          "the database is at its limit, nothing was changed: delete data, or raise the limit with"
-              + " 'raftwood admin databases limit'";
       case "unknown-path" -> unknownPath(request, reply);
       default -> unexplained(request, reply);
     };

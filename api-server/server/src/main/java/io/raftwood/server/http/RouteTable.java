@@ -46,6 +46,7 @@ import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.http.hustdb.CompareHandler;
+import io.raftwood.server.http.hustdb.FlushHandler;
 import io.raftwood.server.http.hustdb.HashHandler;
 import io.raftwood.server.http.hustdb.InfoHandler;
 import io.raftwood.server.http.hustdb.KvHandler;
@@ -89,6 +90,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
             new InfoHandler(admin).routes(),
             new SlotTableHandler(admin, shared.settings()).routes(),
             new RedisKeysHandler(stores.redis(), stores.bundles(), shared.longReads()).routes(),
+            watches(registry),
             List.of(new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", redis)));
     List<List<Route>> byDatabase =
         IntStream.range(0, KvLimits.DATABASES)
@@ -97,7 +99,6 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
     List<Route> plain =
         concat(
             byDatabase.getFirst(),
-            watches(registry),
             new ServiceHandler(admin, registry, shared::isLeaving).routes(),
             administration(passwords),
             new ConsoleFiles().routes());
@@ -112,7 +113,8 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         concat(
             new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes(),
             new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
-    return concat(calls, checkingDatabase(batches));
+    List<Route> flush = new FlushHandler(stores.redis(), stores.cache()).routes();
+    return concat(calls, checkingDatabase(concat(batches, flush)));
   }
 
   /** Strict mode ignores unknown parameters where the original does. */
@@ -157,7 +159,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
     return new WatchHandler(
             stores.changes(),
             stores.events(),
-            stores.groups(),
+            database -> stores.databases().apply(database).groups(),
             stores.cache().store(),
             shared.settings(),
             shared.budget().account(),

@@ -74,7 +74,8 @@ public final class TestServer implements AutoCloseable {
                             new ReplicatedCompareStore(groups, divergences),
                             groups,
                             trees.in(database)),
-                    new CacheService(new ReplicatedCacheStore(cache), cache::lagging),
+                    new CacheService(
+                        new ReplicatedCacheStore(cache), cache::lagging, () -> cache.off),
                     backups.backups(),
                     () -> bundle,
                     (owner, transaction, options) -> {
@@ -167,6 +168,11 @@ public final class TestServer implements AutoCloseable {
 
   public Collection<Route> routes() {
     return endpoint.routes().plain().all();
+  }
+
+  /** How many watch records. */
+  public int watchers() {
+    return changes.watchers();
   }
 
   /** What ports of other protocols share. */
