@@ -4,6 +4,7 @@ import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.ColdReadsCheck;
 import io.raftwood.bench.torture.check.FailoverCheck;
 import io.raftwood.bench.torture.check.LeadersCheck;
+import io.raftwood.bench.torture.check.SlotNames;
 import io.raftwood.bench.torture.cluster.ClusterShape;
 import io.raftwood.bench.torture.cluster.NodeWatch;
 import io.raftwood.bench.torture.cluster.Pins;
@@ -29,6 +30,7 @@ import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.bench.torture.workload.BackupWorkload;
 import io.raftwood.bench.torture.workload.CachesWorkload;
 import io.raftwood.bench.torture.workload.Endpoints;
+import io.raftwood.bench.torture.workload.InDatabases;
 import io.raftwood.bench.torture.workload.PinsWorkload;
 import io.raftwood.bench.torture.workload.SteadyWorkload;
 import io.raftwood.bench.torture.workload.Workload;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -178,15 +181,25 @@ final class TortureRun {
   private void torture(TortureCluster cluster, Links links, FaultCoverage coverage)
       throws IOException, InterruptedException {
     List<Workload> workloads =
-        plan.workloads().stream().map(name -> workload(name, cluster)).toList();
+        plan.workloads().stream().map(name -> inItsDatabases(name, cluster)).toList();
     Endpoints endpoints =
         new Endpoints(
             cluster.addresses(), cluster.redisAddresses(), settings.timeout(), timeline, seed);
     int clients = workloads.size() == 1 ? workloads.get(0).clientsAlone() : CLIENTS;
+    if (plan.workloads().stream()
+        .map(Workloads::databases)
+        .anyMatch(used -> used.contains(InDatabases.PINNED))) {
+      int slot = new SplittableRandom(seed).nextInt(SlotNames.SLOTS);
+      cluster.placements().pins().establish(InDatabases.PINNED, slot);
+    }
+    for (int database :
+        workloads.stream()
+            .flatMap(one -> one.spreadDatabases(clients).stream())
+            .distinct()
+            .toList()) {
+      cluster.placements().pins().spread(database);
+    }
     for (Workload workload : workloads) {
-      for (int database : workload.spreadDatabases(clients)) {
-        cluster.placements().pins().spread(database);
-      }
       workload.prepare(endpoints);
     }
     boolean whole;
@@ -210,6 +223,13 @@ final class TortureRun {
         workload.keep(directory);
       }
     }
+  }
+
+  private Workload inItsDatabases(String name, TortureCluster cluster) {
+    List<Integer> databases = Workloads.databases(name);
+    return databases.size() == 1
+        ? workload(name, cluster)
+        : new InDatabases(databases, () -> workload(name, cluster));
   }
 
   private Workload workload(String name, TortureCluster cluster) {

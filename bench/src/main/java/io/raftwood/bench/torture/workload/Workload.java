@@ -26,6 +26,11 @@ public interface Workload {
     return 5;
   }
 
+  /** Whether a client may spend most of its time in other databases: see {@link InDatabases}. */
+  default boolean roams(int number) {
+    return true;
+  }
+
   /** The databases that so many {@code clients} want in all groups, without their default pins. */
   default List<Integer> spreadDatabases(int clients) {
     return List.of();

@@ -99,6 +99,17 @@ public final class Workloads {
 
   private Workloads() {}
 
+  /** The databases in which the HTTP clients of a workload work: see {@link InDatabases}. */
+  public static List<Integer> databases(String name) {
+    if (name.equals(CENSUS)) {
+      // After a split each of its names must lie in the group of its own slot.
+      return List.of(0, InDatabases.SPREAD);
+    }
+    return USUAL.contains(name) || List.of(RANGE, TRANSFER, TXN, WATCH, APPEND).contains(name)
+        ? List.of(0, InDatabases.PINNED, InDatabases.SPREAD)
+        : List.of(0);
+  }
+
   /**
    * A new workload, other than {@link BackupWorkload}, {@link CachesWorkload} and {@link
    * PinsWorkload}, which need more than requests.
