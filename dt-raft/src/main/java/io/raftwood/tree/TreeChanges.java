@@ -5,6 +5,7 @@ import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
 import io.raftwood.kv.row.TreeSize;
+import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.tree.model.Fanout;
@@ -45,7 +46,9 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     TreeCatalog.drop(context, command.tree(), tree.getAsLong());
     ChangeTarget whole = ChangeTarget.whole(ChangeKind.TREE, command.tree().name());
     context.changes().removed(whole, ChangeType.DELETED, 0);
-    return new TreeResult.Dropped();
+    return Feature.HTTP_DATABASES.isEnabledAt(context.level())
+        ? new TreeResult.Dropped(context.budget().entryIndex())
+        : new TreeResult.Dropped();
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class TreeResultCodec {
               1,
               Created.class,
               f -> new Created(f.field(Created::root, NODE), f.flag(Created::existed)))
-          .add(2, Dropped.class, f -> new Dropped())
+          .add(2, Dropped.class, dropped -> dropped.index() == 0, f -> new Dropped())
           .add(3, Inserted.class, f -> new Inserted(f.field(Inserted::leaf, NODE)))
           .add(4, KeyExists.class, f -> new KeyExists())
           .add(5, Deleted.class, f -> new Deleted(f.flag(Deleted::existed)))
@@ -74,6 +74,7 @@ public final class TreeResultCodec {
           .add(10, NoSuchTree.class, f -> new NoSuchTree())
           .add(11, CompareFailed.class, f -> new CompareFailed())
           .add(12, NoSuchNode.class, f -> new NoSuchNode())
+          .add(13, Dropped.class, f -> new Dropped(f.varint(Dropped::index, 1, Long.MAX_VALUE)))
           .add(16, Found.class, TreeResultCodec::found)
           .add(17, Absent.class, f -> new Absent())
           .add(

@@ -241,6 +241,8 @@ class TreeCodecTest {
     void keepFormatOneByteForByte() {
       keeps("created", new TreeResult.Created(NODE, true));
       keeps("dropped", new TreeResult.Dropped());
+      assertThat(TreeResultCodec.encode(new TreeResult.Dropped(300)))
+          .isEqualTo(Bytes.fromHex("010dac02"));
       keeps("inserted", new TreeResult.Inserted(NODE));
       keeps("key-exists", new TreeResult.KeyExists());
       keeps("deleted", new TreeResult.Deleted(true));
@@ -273,7 +275,7 @@ class TreeCodecTest {
     @Test
     void ofUnknownFormatTagOrFlagAreRefused() {
       RESULTS.refuses(Bytes.of(2, 2));
-      for (int tag : new int[] {0, 13, 15, 26, 255}) {
+      for (int tag : new int[] {0, 14, 15, 26, 255}) {
         RESULTS.refuses(Bytes.of(1, tag));
       }
       RESULTS.refuses(Bytes.of(1, 5, 2));

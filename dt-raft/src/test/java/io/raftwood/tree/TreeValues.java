@@ -92,6 +92,7 @@ final class TreeValues {
         List<TreeResult> bare =
             List.of(
                 new TreeResult.Dropped(),
+                new TreeResult.Dropped(300),
                 new TreeResult.KeyExists(),
                 new TreeResult.ValueSet(),
                 new TreeResult.PropertySet(),

@@ -21,8 +21,17 @@ public sealed interface TreeResult {
     }
   }
 
-  /** The tree existed and was dropped. */
-  record Dropped() implements TreeResult {
+  /**
+   * The tree existed and was dropped.
+   *
+   * @param index of the drop's log entry, since a retry gets this result from a later one; 0 below
+   *     feature level 10
+   */
+  record Dropped(long index) implements TreeResult {
+    public Dropped() {
+      this(0);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.dropped(this);

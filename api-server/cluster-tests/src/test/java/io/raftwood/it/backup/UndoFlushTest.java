@@ -2,14 +2,19 @@ package io.raftwood.it.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.client.HttpReply;
+import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere;
 import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlainHttp;
+import io.raftwood.it.workload.CacheWrites;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,6 +67,9 @@ class UndoFlushTest {
       assertThat(flushAndUndo(4, "c", SCRIPT + "\nSET later v\nSET later w"))
           .matches("data-1=[0-9]+");
 
+      dropAndUndo();
+      flushWhole();
+
       post("/put?key=marked", "v");
       assertThat(post("/redis", "FLUSHDB")).contains("HTTP clients");
       assertThat(lastFlush()).contains("databases=0 command=flushdb outcome=refused");
@@ -91,10 +99,63 @@ class UndoFlushTest {
     return positions;
   }
 
+  /** The second batch is a retry, and its line must lead to the same moment. */
+  private void dropAndUndo() throws IOException {
+    post("/batch", "{\"call\":\"dt/create\",\"tree_id\":\"t\"}");
+    post("/batch", "{\"call\":\"dt/insert\",\"tree_id\":\"t\",\"key\":\"k\",\"value\":\"paid\"}");
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(keyed("/batch", "{\"call\":\"dt/drop\",\"tree_id\":\"t\"}").text())
+          .contains("dropped");
+    }
+    String line = lastLine("dt/drop");
+    assertThat(line).contains("database=0 tree=t outcome=ok", "address=127.");
+    Path file = directory.resolve("tree.backup");
+    commands.run("backup save " + file + " --at " + line.replaceFirst(".* before=", "")).ok();
+    commands.run("import " + file + " --tree t").ok();
+    assertThat(post("/batch", "{\"call\":\"dt/get\",\"tree_id\":\"t\",\"key\":\"k\"}"))
+        .contains("paid");
+  }
+
+  /** A retry spares what was written after the first request, also in the cache. */
+  private void flushWhole() throws IOException {
+    List<String> writes = List.of("/db/3/hset?tb=h&key=f", "/db/3/cache/put?key=c");
+    List<String> reads = List.of("/db/3/hget?tb=h&key=f", "/db/3/cache/get?key=c");
+    new CacheWrites(cluster).awaitWhole();
+    for (String left : List.of("", "v")) {
+      for (String write : writes) {
+        assertThat(new PlainHttp(cluster).status(node, "POST", write, "", "v")).isEqualTo(200);
+      }
+      assertThat(keyed("/db/3/flush", "").status()).isEqualTo(200);
+      for (String read : reads) {
+        assertThat(post(read, "")).as(read).isEqualTo(left);
+      }
+    }
+    assertThat(lastFlush())
+        .matches(".*/db/3/flush outcome=ok .* before=data-0=[0-9]+,data-1=[0-9]+");
+
+    assertThat(commands.run("admin databases flush 3", "no\n").exitCode()).isOne();
+    assertThat(post(reads.getFirst(), "")).isEqualTo("v");
+    assertThat(commands.run("admin databases flush 3", "yes\n").ok()).contains("is empty");
+    for (String read : reads) {
+      assertThat(post(read, "")).as(read).isEmpty();
+    }
+  }
+
+  private HttpReply keyed(String target, String body) throws IOException {
+    List<HttpReply.Header> key = List.of(new HttpReply.Header("Idempotency-Key", "once"));
+    try (HustdbClient client = cluster.client(node, Duration.ofSeconds(30))) {
+      return client.request("POST", target, key, body.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
   private String lastFlush() {
+    return lastLine("flush");
+  }
+
+  private String lastLine(String action) {
     List<String> lines =
         cluster.node(0).logLines().stream()
-            .filter(line -> line.contains("AuditLog: action=flush"))
+            .filter(line -> line.contains("AuditLog: action=" + action))
             .toList();
     return lines.getLast();
   }

@@ -81,6 +81,10 @@ class CacheOutageTest {
 
     assertThat(commands.run("admin cache reset --yes").ok()).contains("epoch 3, led by");
 
+    assertThat(ask(0, "POST", "/db/3/cache/put?key=k&val=v").header("Error").orElse(""))
+        .as("a new epoch begins at the first level")
+        .doesNotContain("level-too-low");
+
     new CacheWrites(cluster).awaitWhole();
     assertThat(ask(0, "GET", "/cache/get?key=k").status()).isEqualTo(404);
     assertThat(ask(0, "GET", "/get?key=data").text()).isEqualTo("v");

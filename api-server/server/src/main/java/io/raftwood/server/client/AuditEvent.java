@@ -8,10 +8,10 @@ import java.net.InetSocketAddress;
  * A change, an attempt at one, or a denial of access, for the {@link AuditLog}.
  *
  * @param user empty unless the client has proved its name, or has failed to log in as this user
- * @param details {@linkplain #field fields}; never a password, a key or a value
+ * @param details {@linkplain #field fields}; never a password, a key or a value, but a tree's name
  * @param refused whether it is certain that nothing has changed
- * @param before the log positions just before a flush, as {@code backup save --at} takes them; or
- *     empty
+ * @param before the log positions just before a flush or drop, as {@code backup save --at} takes
+ *     them; or empty
  */
 public record AuditEvent(
     String user,

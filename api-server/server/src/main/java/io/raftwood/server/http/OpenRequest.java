@@ -6,6 +6,7 @@ import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.memory.ReplyScope;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.client.AuditedRemoval;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.call.Access;
@@ -293,6 +294,11 @@ final class OpenRequest
   @Override
   public void uses(Subject.Kind kind, Bytes name) {
     usage.uses(kind, name);
+  }
+
+  @Override
+  public AuditedRemoval audit(String action, String details) {
+    return usage.audit(action, details);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.server.client.AuditEvent;
+import io.raftwood.server.client.AuditedRemoval;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.RawQuery;
@@ -14,8 +15,11 @@ import io.undertow.server.HttpServerExchange;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** What one request has used, and for whom: for the sampler, the slow log and the audit log. */
@@ -23,8 +27,15 @@ final class RequestUsage {
   private static final Set<Outcome> DENIALS =
       EnumSet.of(Outcome.UNAUTHORIZED, Outcome.PASSWORD_DELAYED, Outcome.FORBIDDEN);
 
+  private static final InetSocketAddress NO_ADDRESS = new InetSocketAddress(0);
+
   private final HttpContext context;
   private final HttpServerExchange exchange;
+
+  /** The lines of a batch may begin on the thread that has checked its password. */
+  private final Queue<AuditedRemoval> removals = new ConcurrentLinkedQueue<>();
+
+  private InetSocketAddress writer = NO_ADDRESS;
   private String operation = "";
   private boolean identified;
   private boolean denied;
@@ -43,6 +54,10 @@ final class RequestUsage {
   void routed(Route route, RawQuery query) {
     operation = route.operation();
     database = route.database().orElse(0);
+    if (route.changes()) {
+      // A closed connection has no address, and a batch goes on without it.
+      writer = Objects.requireNonNullElse(exchange.getSourceAddress(), NO_ADDRESS);
+    }
     if (AuditedRequest.covers(route)) {
       audited =
           Optional.of(
@@ -50,10 +65,20 @@ final class RequestUsage {
     }
   }
 
-  /** Only the first outcome counts. */
+  AuditedRemoval audit(String action, String details) {
+    String user = context.access().user(exchange).orElse("");
+    AuditedRemoval removal = new AuditedRemoval(context.audit(), user, writer, action, details);
+    removals.add(removal);
+    return removal;
+  }
+
+  /** Only the first outcome counts, except that a removal's may follow an unknown one. */
   void decided(Outcome outcome) {
     if (audited.isPresent()) {
       audited.get().ended(outcome);
+    }
+    for (AuditedRemoval removal : removals) {
+      removal.requestEnded(outcome);
     }
     logIfDenied(outcome);
   }

@@ -30,6 +30,7 @@ import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisWriteCodec;
+import io.raftwood.redis.machine.FlushMachine;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.slot.RoutingKey;
 import io.raftwood.slot.SlotRule;
@@ -55,6 +56,7 @@ final class OneReplica implements GroupClient, Transactions {
               new TreeMachine(),
               new DatabaseMachine(new TreeMachine()),
               new RedisMachine(),
+              new FlushMachine(),
               new KeyLimitMachine()),
           new BarrierHashes(Runnable::run));
   private long index;

@@ -227,7 +227,7 @@ public final class EntryApplier {
 
   private AppliedEntry applyAll(StorageBatch batch, List<Command> commands, Position start) {
     prefetch(batch, commands);
-    Round round = new Round(batch, start, new EntryBudget());
+    Round round = new Round(batch, start, new EntryBudget(start.index()));
     List<Bytes> results = new ArrayList<>(commands.size());
     for (Command command : commands) {
       results.add(round.apply(command));

@@ -25,6 +25,7 @@ public final class EntryBudget {
 
   private static final long PEEKED_BYTES_MAX = 16 << 20;
 
+  private final long entryIndex;
   private final Set<Bytes> lookedUp = new HashSet<>();
   private boolean suspended;
   private long ignored;
@@ -36,6 +37,20 @@ public final class EntryBudget {
   private long peekBytesLeft = PEEKED_BYTES_MAX;
   private long expiredFields;
   private long purgeable;
+
+  /** For work outside of the log. */
+  public EntryBudget() {
+    this(0);
+  }
+
+  public EntryBudget(long entryIndex) {
+    this.entryIndex = entryIndex;
+  }
+
+  /** The log index of the entry, or 0. The view of a database does not show the position. */
+  public long entryIndex() {
+    return entryIndex;
+  }
 
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.client.AuditedRemoval;
 import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
@@ -31,6 +32,7 @@ final class BatchedRequest implements ApiExchange {
   private final UnaryOperator<Reply> kept;
   private final Runnable responded;
   private final AtomicReference<Reply> reply = new AtomicReference<>();
+  private volatile Optional<AuditedRemoval> removal = Optional.empty();
 
   /**
    * A call within {@code batch}.
@@ -140,7 +142,15 @@ final class BatchedRequest implements ApiExchange {
   }
 
   @Override
+  public AuditedRemoval audit(String action, String details) {
+    AuditedRemoval own = batch.audit(action, details).asLine();
+    removal = Optional.of(own);
+    return own;
+  }
+
+  @Override
   public void respond(Reply said) {
+    removal.ifPresent(own -> own.ended(said.outcome()));
     if (reply.compareAndSet(null, kept.apply(said))) {
       responded.run();
     }

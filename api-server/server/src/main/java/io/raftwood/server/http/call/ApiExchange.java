@@ -6,6 +6,7 @@ import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.client.AuditedRemoval;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Reservation;
 import io.raftwood.top.Subject;
@@ -83,6 +84,13 @@ public interface ApiExchange {
 
   /** Names the key, table or tree of this call, for {@code admin top}. */
   void uses(Subject.Kind kind, Bytes name);
+
+  /**
+   * Gives this call a line in the audit log, with the outcome that it gets.
+   *
+   * @param details as in an {@link io.raftwood.server.client.AuditEvent}
+   */
+  AuditedRemoval audit(String action, String details);
 
   /** Sends the response. Only the first call counts. */
   void respond(Reply reply);

@@ -10,6 +10,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.store.GroupStore;
+import io.raftwood.server.client.AuditedRemoval;
 import io.raftwood.server.client.Failure;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -50,6 +51,8 @@ public final class FlushHandler {
 
   private void flush(ApiExchange call) {
     int database = call.database();
+    AuditedRemoval removal =
+        call.audit("flush", " databases=" + database + " command=/db/" + database + "/flush");
     if (database == 0) {
       throw new RequestRefusedException(
           Outcome.WRONG_DATABASE, "only databases 1 to 15 can be flushed, by /db/N/flush");
@@ -62,8 +65,10 @@ public final class FlushHandler {
     }
     Optional<ClientKey> key = IdempotencyKey.given(call);
     RequestOptions options = RequestOptions.linearizable(call.deadline(), call.executor());
+    RequestOptions audited =
+        options.withFlushes((group, report) -> removal.appliedAt(group, report.index()));
     call.respondWhen(
-        data.flushWhole(database, options.withKey(key.map(ClientKey::encode)))
+        data.flushWhole(database, audited.withKey(key.map(ClientKey::encode)))
             .thenCompose(done ->
                 done.value() instanceof RedisReply.Error error
                     ? CompletableFuture.completedFuture(failed(database, error))

@@ -41,7 +41,7 @@ public final class TreeExtensionHandler {
   }
 
   private void drop(ApiExchange call) {
-    requests.write(call, new TreeCommand.Drop(TreeRequests.tree(TreeForm.ofWrite(call))));
+    requests.drop(call, TreeRequests.tree(TreeForm.ofWrite(call)));
   }
 
   private void get(ApiExchange call) {

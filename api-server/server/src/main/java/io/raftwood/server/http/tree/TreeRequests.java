@@ -5,6 +5,8 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.AuditEvent;
+import io.raftwood.server.client.AuditedRemoval;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -197,6 +199,29 @@ public final class TreeRequests {
     Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
     RequestOptions options = write(call, call.executor(), idempotencyKey);
     call.respondWhen(store.execute(command, options), TreeRequests::reply);
+  }
+
+  /** Like {@link #write} for a drop, which has a line in the audit log. */
+  void drop(ApiExchange call, TreeId tree) {
+    int database = call.database();
+    AuditedRemoval removal =
+        call.audit(
+            call.operation(), " database=" + database + AuditEvent.field("tree", tree.name()));
+    RequestOptions options = write(call, call.executor(), IdempotencyKey.of(call));
+    // A transaction does not tell its lines whether it has a key.
+    boolean mayBeRetry = options.idempotencyKey().isPresent() || call.bundle().isPresent();
+    call.respondWhen(
+        store.execute(new TreeCommand.Drop(tree), options),
+        done -> {
+          if (done.value() instanceof TreeResult.Dropped(long index)) {
+            // A result from below level 10 has no index. A retry's own entry is a later one.
+            long known = index > 0 || mayBeRetry ? index : done.appliedIndex();
+            groups
+                .groupOf(rule -> rule.placement(tree.slot(database)))
+                .ifPresent(group -> removal.appliedAt(group.name(), known));
+          }
+          return reply(done);
+        });
   }
 
   /** Options of a command. */

@@ -20,19 +20,18 @@ import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.client.AuditEvent;
 import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.PositionsBefore;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.port.SharedContext;
 import io.raftwood.server.redis.session.ParsedRequest;
 import io.raftwood.server.redis.session.Session;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A command that may flush or changes libraries, or {@code SYNC}, for the {@link AuditLog}. The
@@ -55,7 +54,7 @@ public final class AuditedCommand {
   private final AuditLog log;
   private final Session session;
   private final String name;
-  private final Map<String, Long> before = new TreeMap<>();
+  private final PositionsBefore before = new PositionsBefore();
   private int flushed;
   private int refused;
 
@@ -159,21 +158,16 @@ public final class AuditedCommand {
   private void reported(String group, FlushReport report) {
     flushed |= report.flushed();
     refused |= report.refused();
-    if (report.index() > 0 && !group.isEmpty()) {
-      before.putIfAbsent(group, report.index() - 1);
-    }
+    before.add(group, report.index());
   }
 
   private void replied(RedisCommand command, RedisReply reply) {
     if (flushed != 0) {
-      String positions =
-          before.entrySet().stream()
-              .map(at -> at.getKey() + "=" + at.getValue())
-              .collect(Collectors.joining(","));
+
       logFlush(
           new DatabaseSet(flushed),
           command instanceof RedisListing ? outcome(reply) : OK,
-          positions);
+          before.toString());
     }
     if (refused != 0) {
       logFlush(new DatabaseSet(refused), REFUSED, "");
