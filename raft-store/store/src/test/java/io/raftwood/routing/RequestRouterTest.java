@@ -18,6 +18,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -224,6 +225,31 @@ class RequestRouterTest {
     network.replies("node1", ForwardReply.encode(new DiskFullException("no room")));
     assertThat(failure(write(PATIENCE))).isInstanceOf(DiskFullException.class);
     assertThat(network.asked).hasSize(1);
+  }
+
+  @Test
+  void aLowLevelIsToldAtOnceUnlessTheGroupIsAboutToBeRaised() {
+    replica.failsToPropose(3, new LevelTooLowException("level 1"));
+    assertThat(failure(write(PATIENCE))).isInstanceOf(LevelTooLowException.class);
+    RequestRules patient =
+        new RequestRules() {
+          @Override
+          public boolean isShort(Query query) {
+            return true;
+          }
+
+          @Override
+          public boolean awaitsLevel(String group) {
+            return true;
+          }
+        };
+    RequestRouter waiting =
+        new RequestRouter(
+            network, group -> here.map(one -> one), network, timer, STALE_AFTER, SILENCE, patient);
+    RequestOptions options = RequestOptions.linearizable(Deadline.after(PATIENCE), executor);
+    assertThat(waiting.write(FakeGroup.NAME, Command.of(1, Bytes.of(1)), options).join().value())
+        .isEqualTo(FakeGroup.RESULT);
+    assertThat(replica.proposed).hasSize(4);
   }
 
   @Test
