@@ -153,7 +153,12 @@ class DatabasesModelTest {
   }
 
   private void empty(int database) {
-    flushKeys(database);
+    assertThat(redis().flushWhole(database, INLINE).join().value()).isEqualTo(RedisReply.OK);
+    model.keySet().removeIf(name -> name.database == database);
+  }
+
+  private ReplicatedRedisStore redis() {
+    return new ReplicatedRedisStore(cluster, new ReplicatedKvGroups(cluster), _ -> true);
   }
 
   private void changePin(int database) {
@@ -275,7 +280,7 @@ class DatabasesModelTest {
 
   private RedisReply redis(int database, String... arguments) {
     List<Bytes> call = Stream.of(arguments).map(Bytes::utf8).toList();
-    return new ReplicatedRedisStore(cluster, new ReplicatedKvGroups(cluster), _ -> true)
+    return redis()
         .execute(CommandTable.parse(arguments[0], call, database).orElseThrow(), INLINE)
         .join()
         .value();
