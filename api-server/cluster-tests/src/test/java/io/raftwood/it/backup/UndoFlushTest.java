@@ -10,6 +10,7 @@ import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere;
 import io.raftwood.it.EmbeddedCluster;
 import io.raftwood.it.PlainHttp;
+import io.raftwood.it.Splits;
 import io.raftwood.it.workload.CacheWrites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,7 @@ class UndoFlushTest {
     try (EmbeddedCluster started = EmbeddedCluster.start(spec, directory)) {
       cluster = started;
       commands = new CommandsHere(cluster);
+      new Splits(cluster).spread(3);
       commands.run("admin databases pin 4 --group data-1").ok();
       Await.until(
           "history on every replica",
@@ -139,6 +141,13 @@ class UndoFlushTest {
     for (String read : reads) {
       assertThat(post(read, "")).as(read).isEmpty();
     }
+
+    Path file = directory.resolve("whole.backup");
+    commands
+        .run("backup save " + file + " --at " + lastFlush().replaceFirst(".* before=", ""))
+        .ok();
+    commands.run("import " + file + " --database 3").ok();
+    assertThat(post(reads.getFirst(), "")).isEqualTo("v");
   }
 
   private HttpReply keyed(String target, String body) throws IOException {

@@ -12,6 +12,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.DatabaseItem;
+import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.EntryCodec;
@@ -44,7 +45,8 @@ import java.util.regex.Pattern;
  */
 public final class RestoreHandler {
   /** Revisions go on from that of a backup, and must never overflow. */
-  private static final long REVISION_MAX = 1L << 62;
+  /** A revision can become a tree's sequence, which has 53 bits. */
+  private static final long REVISION_MAX = 1L << 52;
 
   private static final Pattern PIN = Pattern.compile("([1-9]|1[0-5]):([0-9]{1,4})");
   private static final int RECORDS = 1;
@@ -78,6 +80,11 @@ public final class RestoreHandler {
     long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     SlotRule rule = new SlotRule(AdminParameters.flag(call, "hash-tags"), pins(call));
+    DatabaseSet unused =
+        AdminParameters.optional(call, "unused")
+            .map(DatabaseSet::parse)
+            .orElse(Optional.of(DatabaseSet.NONE))
+            .orElseThrow(() -> new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "unused"));
     // The rule changes only once the cluster has proved empty.
     call.respondFrom(
         reads,
@@ -86,7 +93,7 @@ public final class RestoreHandler {
                 .begin(id, revision, clock, options(call))
                 .thenCompose(begun ->
                     begun.status() == RestoreResult.Status.DONE
-                        ? adopt(rule, id, call)
+                        ? adopt(rule, unused, id, call)
                         : CompletableFuture.completedFuture(reply(begun))));
   }
 
@@ -108,9 +115,10 @@ public final class RestoreHandler {
   /**
    * A rejection ends the restore: a split that blocks the rule change would wait for it forever.
    */
-  private CompletableFuture<Reply> adopt(SlotRule rule, Bytes id, ApiExchange call) {
+  private CompletableFuture<Reply> adopt(
+      SlotRule rule, DatabaseSet unused, Bytes id, ApiExchange call) {
     return admin
-        .setSlotRule(rule, call.deadline())
+        .setSlotRule(rule, unused, call.deadline())
         .thenCompose(refusal ->
             refusal.isPresent()
                 ? restores
