@@ -141,6 +141,13 @@ class UndoFlushTest {
     for (String read : reads) {
       assertThat(post(read, "")).as(read).isEmpty();
     }
+
+    Path file = directory.resolve("whole.backup");
+    commands
+        .run("backup save " + file + " --at " + lastFlush().replaceFirst(".* before=", ""))
+        .ok();
+    commands.run("import " + file + " --database 3").ok();
+    assertThat(post(reads.getFirst(), "")).isEqualTo("v");
   }
 
   private HttpReply keyed(String target, String body) throws IOException {
