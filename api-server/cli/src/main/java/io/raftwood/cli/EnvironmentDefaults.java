@@ -44,7 +44,8 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
       return null; // picocli's word for "no default here".
     }
     String name = option.longestName();
-    if (name.equals("--set")) {
+    // An application's RAFTWOOD_DATABASE must not turn an export into a partial one.
+    if (name.equals("--set") || name.equals("--database")) {
       return null;
     }
     String command = option.command().qualifiedName("_");

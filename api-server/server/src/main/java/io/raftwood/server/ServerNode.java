@@ -157,7 +157,7 @@ public final class ServerNode implements AutoCloseable {
         new CacheService(
             new ReplicatedCacheStore(cached),
             new CacheLag(cached, node.cluster, node.board),
-            () -> cached.group().map(node.cache::isTurnedOff).orElse(true)),
+            () -> cached.group().map(this::isHostedNowhere).orElse(true)),
         new Backups(
             backups,
             new WriteHolds(new NodeBackups(node.replicas, node.cluster)),
@@ -171,6 +171,13 @@ public final class ServerNode implements AutoCloseable {
         feeds.records(),
         feeds.objects(),
         new ReplicatedRedisStore(router, groups, config.redis()::mayFlush));
+  }
+
+  /** Other nodes may host the cache although this one does not, and be electing its leader. */
+  private boolean isHostedNowhere(String cache) {
+    return node.cache.isTurnedOff(cache)
+        && node.board.replicas().stream()
+            .noneMatch(replica -> replica.status().group().equals(cache));
   }
 
   /** Opens the ports and joins the cluster. The future completes when that has ended. */

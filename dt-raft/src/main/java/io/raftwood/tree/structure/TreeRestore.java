@@ -21,7 +21,10 @@ public final class TreeRestore {
     /** The tree, or the item's content, already exists. */
     KEPT,
     /** Another tree has the name. */
-    NAME_TAKEN
+    NAME_TAKEN,
+
+    /** A flush has removed what was restored of the tree so far. */
+    INCOMPLETE
   }
 
   public static Outcome put(ApplyContext context, TreeItem item) {
@@ -104,8 +107,11 @@ public final class TreeRestore {
     if (batch.get(TreeRowKeys.name(tree.id().name())).isPresent()) {
       return Outcome.NAME_TAKEN;
     }
-    TreeSize.begin(context, number, tree.id().name());
-    if (tree.whole()) {
+    if (!tree.whole()) {
+      TreeSize.begin(context, number, tree.id().name());
+    } else if (context.database() != 0 && TreeSize.find(batch, number).isEmpty()) {
+      return Outcome.INCOMPLETE;
+    } else {
       TreeRecord record = new TreeRecord(tree.id(), tree.fanout(), tree.created(), tree.counters());
       TreeHandle place = new TreeHandle(number, tree.counters().structure());
       batch.put(TreeRowKeys.name(tree.id().name()), place.encode());

@@ -1,6 +1,7 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
+import java.util.EnumSet;
 
 /**
  * The sink to which a state machine reports a command's changes, in order. Like the rows, the
@@ -91,4 +92,11 @@ public interface ChangeSink {
    * @return a task that rolls back later reports
    */
   Runnable savepoint();
+
+  /** Reports a {@linkplain Change#isFlushMarker flush marker} for keys, tables and trees. */
+  default void removedAll() {
+    for (ChangeKind kind : EnumSet.range(ChangeKind.KEY, ChangeKind.TREE)) {
+      removed(ChangeTarget.whole(kind, Bytes.EMPTY), ChangeType.DELETED, 0);
+    }
+  }
 }

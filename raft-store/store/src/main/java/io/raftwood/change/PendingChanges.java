@@ -46,10 +46,7 @@ public final class PendingChanges implements ChangeSink {
   }
 
   private boolean isRecorded(ChangeTarget what) {
-    return wanted
-        && (what.kind() != ChangeKind.KEY
-            || (keyDatabases & 1 << what.database()) != 0
-            || what.isFlushMarker());
+    return wanted && (what.kind() != ChangeKind.KEY || (keyDatabases & 1 << what.database()) != 0);
   }
 
   /** The next events have this {@link KeyEvent#origin}. */

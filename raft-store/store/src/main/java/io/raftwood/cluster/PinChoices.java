@@ -28,6 +28,11 @@ public record PinChoices(DatabaseSet defaults, DatabaseSet chosen) {
     return new PinChoices(defaults, plus(chosen, databases));
   }
 
+  public PinChoices withoutChosen(Collection<Integer> databases) {
+    return new PinChoices(
+        defaults, new DatabaseSet(chosen.bits() & ~plus(DatabaseSet.NONE, databases).bits()));
+  }
+
   private static DatabaseSet plus(DatabaseSet set, Collection<Integer> databases) {
     return new DatabaseSet(databases.stream().reduce(set.bits(), (bits, next) -> bits | 1 << next));
   }

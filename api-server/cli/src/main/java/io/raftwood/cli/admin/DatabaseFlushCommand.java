@@ -57,7 +57,7 @@ final class DatabaseFlushCommand implements Callable<Integer> {
     }
     // With a key, the next node that is tried repeats nothing that an earlier one has done.
     String key = UUID.randomUUID().toString();
-    ApiRequest request = ApiRequest.write("/db/" + database + "/flush", Target.CLUSTER, key);
+    ApiRequest request = ApiRequest.write("/flush", Target.CLUSTER, key).in(database);
     options.client().send(request.withRetry(Retry.SEQUENTIAL));
     PrintWriter out = spec.commandLine().getOut();
     out.println(

@@ -80,12 +80,12 @@ public final class GroupReader implements AutoCloseable {
   /** The texts of the cluster's libraries, if this is the first group. */
   public List<Bytes> libraries() {
     return view.getBooleanValue("libraries")
-        ? firstPage(Family.REDIS.id()).items().stream().map(LibraryArchive::text).toList()
+        ? page(Family.REDIS.id(), Bytes.EMPTY).items().stream().map(LibraryArchive::text).toList()
         : List.of();
   }
 
-  public ArchivePage firstPage(int family) {
-    return page(ApiRequest.read("/admin/backup/page", target), family, Bytes.EMPTY);
+  public ArchivePage page(int family, Bytes after) {
+    return page(ApiRequest.read("/admin/backup/page", target), family, after);
   }
 
   private ArchivePage page(ApiRequest base, int family, Bytes after) {

@@ -70,7 +70,8 @@ final class LinesExport {
           database,
           (item, clockMillis) -> sink.accept(ItemLines.ofRecords(item)),
           text -> sink.accept(ItemLines.ofLibrary(text)),
-          item -> items.of(item).ifPresent(sink));
+          item -> items.of(item).ifPresent(sink),
+          () -> true);
       sink.accept(ItemLines.END);
       out.done();
     }

@@ -76,7 +76,8 @@ final class RdbExport {
             }
           },
           writer::addLibrary,
-          item -> trees.compareAndSet(false, item.item() instanceof TreeItem.Tree));
+          item -> trees.compareAndSet(false, item.item() instanceof TreeItem.Tree),
+          () -> !trees.get());
       Gaps gaps = new Gaps();
       gaps.addAll(writer.finish(trees.get()));
       new DatabaseLimits(session).of(database).forEach(limit -> gaps.add(limit.label()));

@@ -70,10 +70,12 @@ final class ClusterFlush {
 
   /** Fails as {@link GroupClient#write} if no key is known to be gone. */
   CompletableFuture<Outcome> run(RequestOptions options) {
-    // A replica that lags could miss the mark, and let the other groups flush.
+    // A replica that lags could miss the mark, and let the other groups flush. Asking also reveals
+    // a
+    // split that this node has missed, which the stored result of a client's retry would hide.
     RequestOptions current = RequestOptions.linearizable(options.deadline(), options.executor());
     CompletableFuture<Void> asked =
-        command.ifRedisAlone() || groups.groups().size() > 1
+        command.ifRedisAlone() || command.whole() || groups.groups().size() > 1
             ? inAllGroups(current, this::ask)
             : CompletableFuture.completedFuture(null);
     return asked

@@ -143,12 +143,12 @@ class DatabasesTest {
     Bytes field =
         new RecordItem(RecordId.field(Bytes.utf8("t"), Bytes.utf8("f")), 1, 0, 0, Bytes.of(1))
             .encode();
+    assertThat(ARCHIVE.level(Bytes.of(1, 5, 3).concat(field))).isEqualTo(10);
     for (Bytes item :
         List.of(
             Bytes.of(1, 5, 0).concat(key),
             Bytes.of(1, 5, 16).concat(key),
             Bytes.of(1, 5, 3),
-            Bytes.of(1, 5, 3).concat(field),
             Bytes.of(1, 5, 3).concat(GOLDEN.get("item")))) {
       assertThatThrownBy(() -> ARCHIVE.slotOf(item, SlotRule.WHOLE_NAME))
           .isInstanceOf(MalformedBytesException.class);

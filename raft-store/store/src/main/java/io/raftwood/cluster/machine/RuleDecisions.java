@@ -9,6 +9,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ShardingCommand;
 import io.raftwood.level.Feature;
 import io.raftwood.slot.SlotRule;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,11 +74,25 @@ record RuleDecisions(ClusterState state, ClusterMap map) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }
     if (!command.obstacle().isEmpty()) {
-      return step(rule, Stage.IDLE, command.obstacle());
+      return store(withoutRefusedChoices().withRule(rule, Stage.IDLE, command.obstacle()));
     }
     return change.isFenced()
         ? step(map.sharding().wantedRule(), Stage.IDLE, "")
         : step(rule, Stage.FENCED, "");
+  }
+
+  /**
+   * A default pin that could not be changed is still a default, so that a restore can try again.
+   */
+  private Sharding withoutRefusedChoices() {
+    Sharding now = map.sharding();
+    List<Integer> kept =
+        now.rule().pins().keySet().stream()
+            .filter(
+                database -> !now.rule().pinOf(database).equals(now.wantedRule().pinOf(database)))
+            .filter(now.choices().defaults()::contains)
+            .toList();
+    return now.with(now.choices().withoutChosen(kept));
   }
 
   private ClusterResult step(SlotRule rule, Stage stage, String obstacle) {

@@ -69,20 +69,15 @@ public final class DatabaseFlush {
           Keyspace.TREE.range(),
           new KeyRange(Keyspace.HASH_BY_NAME.range().from(), Keyspace.SET_BY_NAME.range().to()));
 
-  private static final List<ChangeKind> WATCHED =
-      List.of(
-          ChangeKind.KEY,
-          ChangeKind.HASH_FIELD,
-          ChangeKind.SET_MEMBER,
-          ChangeKind.SORTED_SET_MEMBER,
-          ChangeKind.TREE);
-
   private final ApplyContext group;
   private final FlushedKeys flushed;
   private final FlushedKeys unshared;
   private final Map<Bytes, RecordRow> spared = new TreeMap<>();
   private long rowsLeft = SINGLE_ROWS_MAX;
   private long bytesLeft = SINGLE_BYTES_MAX;
+
+  /** After flush markers, no watcher is left for the deletion of each record. */
+  private boolean reportsRecords = true;
 
   /** A flush that reports up to {@code eventsMax} keys one by one. */
   public DatabaseFlush(ApplyContext group, int eventsMax) {
@@ -122,9 +117,8 @@ public final class DatabaseFlush {
    */
   public void removeTablesAndTrees(int number) {
     ApplyContext database = Databases.in(number, group);
-    for (ChangeKind kind : WATCHED) {
-      database.changes().removed(ChangeTarget.whole(kind, Bytes.EMPTY), ChangeType.DELETED, 0);
-    }
+    database.changes().removedAll();
+    reportsRecords = false;
     if (Catalogue.exists(database.batch())) {
       Consumer<KeyRange> deleter = range -> delete(database.batch(), range, true);
       Catalogues.clearTablesAndTrees(database.batch(), deleter);
@@ -147,7 +141,7 @@ public final class DatabaseFlush {
     // Pages report every key too, and might never shrink the database to the group's share.
     FlushedKeys lister = besideTables ? unshared : flushed;
     Optional<List<FlushedKeys.Key>> keys =
-        lister.list(database, besideTables || WatchMark.isSet(group, number));
+        lister.list(database, besideTables || (reportsRecords && WatchMark.isSet(group, number)));
     if (keys.isPresent()) {
       keys.get().forEach(key -> forget(database, key, besideTables));
     } else if (besideTables) {
@@ -188,7 +182,7 @@ public final class DatabaseFlush {
     if (besideTables && key.dueMillis() != 0) {
       database.batch().delete(RowKeys.expiry(key.dueMillis(), key.row()));
     }
-    if (key.type() == KeyEvent.STRING) {
+    if (reportsRecords && key.type() == KeyEvent.STRING) {
       database
           .changes()
           .removed(

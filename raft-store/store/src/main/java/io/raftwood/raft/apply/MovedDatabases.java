@@ -1,16 +1,10 @@
 package io.raftwood.raft.apply;
 
-import io.raftwood.bytes.Bytes;
-import io.raftwood.change.ChangeKind;
-import io.raftwood.change.ChangeSink;
-import io.raftwood.change.ChangeTarget;
-import io.raftwood.change.ChangeType;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.level.Feature;
 import io.raftwood.slot.Ownership;
 import io.raftwood.slot.SlotRange;
 import io.raftwood.slot.SlotRule;
-import java.util.EnumSet;
 import java.util.stream.IntStream;
 
 /**
@@ -32,10 +26,7 @@ record MovedDatabases(Ownership before, Ownership after) {
     long revision = at.revision() + 1;
     changes.begin(revision, at.clockMillis());
     for (int database : moved) {
-      ChangeSink sink = changes.inDatabase(database);
-      for (ChangeKind kind : EnumSet.range(ChangeKind.KEY, ChangeKind.TREE)) {
-        sink.removed(ChangeTarget.whole(kind, Bytes.EMPTY), ChangeType.DELETED, 0);
-      }
+      changes.inDatabase(database).removedAll();
     }
     return new Position(at.index(), at.term(), revision, at.clockMillis());
   }

@@ -9,6 +9,7 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
 import io.raftwood.change.ChangeTarget;
+import io.raftwood.change.ChangeType;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.DatabasePayload;
@@ -74,6 +75,17 @@ class WatchMarkTest {
     assertThat(apply(keys)).extracting(ChangeTarget::database).containsExactly(3);
   }
 
+  /** Nodes of the previous release could not read such a change. */
+  @Test
+  void aFlushMarkerOfKeysNeedsTheMarkToo() {
+    pending.begin(1, CLOCK);
+    long before = pending.mark();
+    pending
+        .inDatabase(3)
+        .removed(ChangeTarget.whole(ChangeKind.KEY, Bytes.EMPTY), ChangeType.DELETED, 0);
+    assertThat(pending.mark()).isEqualTo(before);
+  }
+
   /** Watches begin there, and comparisons tell by it whether a replica is only behind. */
   @Test
   void anObservationInADatabaseHasThePositionOfTheGroup() {
@@ -108,6 +120,7 @@ class WatchMarkTest {
     assertThat(applier.position().revision()).isZero();
     apply(new KernelCommand.RaiseLevel(FeatureLevel.NEWEST).toCommand());
 
+    apply(WatchMark.command(2).routedBy(applier.ownership().epoch()));
     List<ChangeTarget> markers = adopt(LOWER, rule.withPin(1, 1).withPin(2, LOWER.to()));
 
     assertThat(markers).extracting(ChangeTarget::database).containsOnly(2);

@@ -76,6 +76,14 @@ class FirstDefaultsTest implements MetaClient, MetaLevel {
   }
 
   @Test
+  void aDefaultPinThatCouldNotBeRemovedStaysADefault() {
+    settle();
+    apply(new ShardingCommand.SetPins(Map.of(), Set.of(3, 4)));
+    check("data-0: the key 'zz' of database 3 would belong to another group");
+    assertThat(List.of(3, 4)).allMatch(sharding()::hasDefaultPin);
+  }
+
+  @Test
   void aLateProposalChangesNothing() {
     var late = new ShardingCommand.SetDefaultPins(Map.of(1, 900), Set.of(2), sharding());
     settle();

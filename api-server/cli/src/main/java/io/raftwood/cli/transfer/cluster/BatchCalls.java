@@ -31,11 +31,6 @@ record BatchCalls(CommandSession session, int database) {
   private static final Set<String> ANSWERS =
       Set.of("not-found", "wrong-kind", "no-such-tree", "compare-failed", "version-conflict");
 
-  /** Nodes of release 1.3 serve database 0 without a prefix, and refuse every path with one. */
-  static String pathIn(int database, String path) {
-    return database == 0 ? path : "/db/" + database + path;
-  }
-
   /**
    * Makes a call for each of {@code subjects}, and gives the results of each response to {@code
    * answered}. Open calls are made again while others succeed: a response has room for only a few
@@ -69,7 +64,8 @@ record BatchCalls(CommandSession session, int database) {
 
   private List<JSONObject> send(String lines) {
     ApiRequest request =
-        ApiRequest.post(pathIn(database, "/batch"), Target.CLUSTER, Retry.SEQUENTIAL)
+        ApiRequest.post("/batch", Target.CLUSTER, Retry.SEQUENTIAL)
+            .in(database)
             .withBody(Bytes.utf8(lines));
     return session
         .send(request)

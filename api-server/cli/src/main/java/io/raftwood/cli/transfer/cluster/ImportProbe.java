@@ -145,7 +145,8 @@ public sealed interface ImportProbe {
   }
 
   private static ApiRequest batchOf(int database, List<OfCall> calls) {
-    return ApiRequest.read(BatchCalls.pathIn(database, "/batch"), Target.CLUSTER)
+    return ApiRequest.read("/batch", Target.CLUSTER)
+        .in(database)
         .withBody(Bytes.utf8(calls.stream().map(OfCall::line).collect(Collectors.joining("\n"))));
   }
 }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -25,7 +26,8 @@ public final class RecordPages implements ClusterReader.GroupTask {
   private final TransferProgress pace;
   private final ObjLongConsumer<Bytes> items;
   private final Consumer<Bytes> libraries;
-  private final Optional<Consumer<Bytes>> treeItems;
+  private final Consumer<Bytes> treeItems;
+  private final BooleanSupplier wantsTrees;
   private final Set<Long> revisions = new HashSet<>();
   private Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
   private Optional<Bytes> treeCursor = Optional.of(Bytes.EMPTY);
@@ -36,7 +38,9 @@ public final class RecordPages implements ClusterReader.GroupTask {
       TransferProgress pace,
       ObjLongConsumer<Bytes> items,
       Consumer<Bytes> libraries,
-      Optional<Consumer<Bytes>> treeItems) {
+      Consumer<Bytes> treeItems,
+      BooleanSupplier wantsTrees) {
+    this.wantsTrees = wantsTrees;
     this.libraries = libraries;
     this.treeItems = treeItems;
     this.group = group;
@@ -49,7 +53,8 @@ public final class RecordPages implements ClusterReader.GroupTask {
       ClusterReader cluster, TransferProgress pace, ObjLongConsumer<Bytes> items)
       throws IOException {
     for (ClusterSummary.Group group : cluster.cluster().groups()) {
-      cluster.read(group, new RecordPages(group.name(), pace, items, _ -> {}, Optional.empty()));
+      cluster.read(
+          group, new RecordPages(group.name(), pace, items, _ -> {}, _ -> {}, () -> false));
     }
   }
 
@@ -58,6 +63,7 @@ public final class RecordPages implements ClusterReader.GroupTask {
    * after its records.
    *
    * @param only the one database to read, which leaves out the libraries: all databases share them
+   * @param wantsTrees is asked before each page of trees
    */
   public static void readWithTrees(
       ClusterReader cluster,
@@ -65,7 +71,8 @@ public final class RecordPages implements ClusterReader.GroupTask {
       Optional<Integer> only,
       ObjLongConsumer<Bytes> items,
       Consumer<Bytes> libraries,
-      Consumer<DatabaseTreeItem> trees)
+      Consumer<DatabaseTreeItem> trees,
+      BooleanSupplier wantsTrees)
       throws IOException {
     ObjLongConsumer<Bytes> records =
         (item, clockMillis) -> {
@@ -83,7 +90,7 @@ public final class RecordPages implements ClusterReader.GroupTask {
     Consumer<Bytes> texts = only.isEmpty() ? libraries : _ -> {};
     for (ClusterSummary.Group group : cluster.cluster().groups()) {
       cluster.read(
-          group, new RecordPages(group.name(), pace, records, texts, Optional.of(treeItems)));
+          group, new RecordPages(group.name(), pace, records, texts, treeItems, wantsTrees));
     }
   }
 
@@ -101,9 +108,8 @@ public final class RecordPages implements ClusterReader.GroupTask {
     Consumer<Bytes> records = item -> items.accept(item, clockMillis);
     cursor.ifPresent(
         after -> reader.read(Family.KV.id(), after, page -> cursor = take(page, records)));
-    if (treeItems.isPresent()) {
-      treeCursor.ifPresent(after ->
-          reader.read(Family.TREE.id(), after, page -> treeCursor = take(page, treeItems.get())));
+    while (treeCursor.isPresent() && wantsTrees.getAsBoolean()) {
+      treeCursor = take(reader.page(Family.TREE.id(), treeCursor.get()), treeItems);
     }
   }
 

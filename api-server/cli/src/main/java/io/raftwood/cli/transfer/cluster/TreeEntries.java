@@ -28,8 +28,8 @@ record TreeEntries(CommandSession session, int database) {
   /** Creates a tree, unless it exists. */
   void create(Bytes tree) {
     session.send(
-        ApiRequest.write(
-                BatchCalls.pathIn(database, "/dt/create"), Target.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write("/dt/create", Target.CLUSTER, WriteOptions.randomKey())
+            .in(database)
             .withField("tree_id", tree));
   }
 
@@ -44,8 +44,8 @@ record TreeEntries(CommandSession session, int database) {
                     + "\n")
             .collect(Collectors.joining());
     ApiRequest request =
-        ApiRequest.write(
-                BatchCalls.pathIn(database, "/dt/load"), Target.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write("/dt/load", Target.CLUSTER, WriteOptions.randomKey())
+            .in(database)
             .with("tree_id", entries.get(0).tree())
             .withBody(Bytes.utf8(lines));
     JSONObject counts = JSON.parseObject(session.send(request).text()).getJSONObject("data");

@@ -44,8 +44,7 @@ import java.util.regex.Pattern;
  * groups of the cluster. Every call may be retried. Runs on {@link LongReads}.
  */
 public final class RestoreHandler {
-  /** Revisions go on from that of a backup, and must never overflow. */
-  /** A revision can become a tree's sequence, which has 53 bits. */
+  /** Revisions go on from that of a backup. One can become a tree's sequence, which has 53 bits. */
   private static final long REVISION_MAX = 1L << 52;
 
   private static final Pattern PIN = Pattern.compile("([1-9]|1[0-5]):([0-9]{1,4})");
