@@ -21,7 +21,7 @@ final class AuditedRequest {
       List.of(
           ("name roles databases channels rule node by http raft before group groups voters slot"
                   + " database db limit policy epoch logger level revision pins hash-tags family"
-                  + " millis force end-history index time backup lost zones")
+                  + " millis force end-history index time backup lost zones unused")
               .split(" ", 0));
 
   /** These change nothing, but open a view from which all data can be read. */
