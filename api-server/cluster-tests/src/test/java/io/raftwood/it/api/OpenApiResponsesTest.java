@@ -130,6 +130,8 @@ class OpenApiResponsesTest {
       /dt/delete tree_id=oa&key=a
       /dt/drop tree_id=oa
       /redis?db=9 DEL oa|
+      /db/13/put?key=oa one
+      /db/13/flush
       """;
 
   private final Cluster cluster;
@@ -204,7 +206,8 @@ class OpenApiResponsesTest {
     String[] parts = sides[0].split(" ", 2);
     String body = parts.length > 1 ? parts[1].replace('|', '\n') : "";
     URI uri = URI.create("http://127.0.0.1:" + cluster.node(0).httpPort() + parts[0]);
-    JSONObject methods = api.at(api.root(), "paths", uri.getPath());
+    String path = uri.getPath().replaceFirst("^/db/\\d+", "");
+    JSONObject methods = api.at(api.root(), "paths", path);
     String method = List.copyOf(methods.keySet()).get(body.isEmpty() ? 0 : methods.size() - 1);
     JSONObject operation = api.at(methods, method);
     List<String> parameters =
@@ -224,7 +227,7 @@ class OpenApiResponsesTest {
     Response response = send(sample, request, operation);
     assertThat(response.error).as(sample).isEqualTo(sides.length > 1 ? sides[1] : "");
     if (response.error.isEmpty()) {
-      checked.addAll(List.of(uri.getPath(), uri.getPath() + " " + response.type));
+      checked.addAll(List.of(path, path + " " + response.type));
     }
     // Only a route that honours the key minds its length.
     Response again = send(sample, request.header(IDEMPOTENCY_KEY, "k".repeat(129)), operation);
