@@ -9,8 +9,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.apply.WatchMark;
 import io.raftwood.slot.SlotRule;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** The {@link KvGroups} that encodes queries and routes them by group name. */

@@ -230,7 +230,7 @@ class GrowthTest {
     assertThat(String.join("\n", new GrowthAdvice(pins.applied()).warnings()))
         .contains("not 35 days", "reloading them: 6", "database 3 has 87 %");
     run(goal);
-    assertThat(pinsByGroup()).hasToString("[[3], [4], [2], [1, 5]]");
+    assertThat(pinsByGroup(false)).hasToString("[[3], [4], [2], [1, 5]]");
   }
 
   @Test
@@ -238,12 +238,12 @@ class GrowthTest {
     form(4);
     IntStream.rangeClosed(1, 15).forEach(database -> see("exec", 1, 1024, database));
     run(aimAt(1, false));
-    assertThat(pinsByGroup()).hasToString("[[]]");
+    assertThat(pinsByGroup(false)).hasToString("[[]]");
     run(aimAt(2, false));
-    List<Integer> lower = pinsByGroup().get(0);
+    List<Integer> lower = pinsByGroup(false).get(0);
 
     run(aimAt(8, false));
-    assertThat(pinsByGroup()).map(List::size).containsOnly(1, 2);
+    assertThat(pinsByGroup(false)).map(List::size).containsOnly(1, 2);
     assertThat(survey().pinnedIn(new SlotRange(0, 512))).isEqualTo(lower);
   }
 
@@ -262,7 +262,7 @@ class GrowthTest {
     guardFailure = Optional.empty();
     see("evalsha", 1, 1024, 7);
     run(forced);
-    assertThat(pinsByGroup()).hasToString("[[7], []]");
+    assertThat(pinsByGroup(false)).hasToString("[[7], []]");
   }
 
   @Test
@@ -275,7 +275,7 @@ class GrowthTest {
 
     apply(new ShardingCommand.SetPins(Map.of(1, 9, 2, 9), Set.of()));
     run(goal);
-    assertThat(pinsByGroup()).hasToString("[[1, 2], []]");
+    assertThat(pinsByGroup(false)).hasToString("[[1, 2], []]");
   }
 
   @Test
@@ -283,7 +283,7 @@ class GrowthTest {
     form(4);
     apply(new ShardingCommand.SetPins(Map.of(1, 9, 2, 9, 3, 10), Set.of()));
     run(aimAt(4, false));
-    assertThat(pinsByGroup()).hasToString("[[1, 2], [3], [], []]");
+    assertThat(pinsByGroup(false)).hasToString("[[1, 2], [3], [], []]");
   }
 
   @Test
@@ -310,7 +310,7 @@ class GrowthTest {
     assertBlocked("data-0 has not reported its databases");
     silent.clear();
     run(goal);
-    assertThat(pinsByGroup()).hasToString("[[], [], [1], []]");
+    assertThat(pinsByGroup(false)).hasToString("[[], [], [1], []]");
   }
 
   @Test
@@ -326,7 +326,7 @@ class GrowthTest {
     run(goal);
 
     assertThat(pinsByGroup(true)).hasToString("[[1, 8, 11, 14], [2, 9, 12, 15], [3, 10, 13]]");
-    assertThat(pinsByGroup()).hasToString("[[], [], []]");
+    assertThat(pinsByGroup(false)).hasToString("[[], [], []]");
   }
 
   @Test
@@ -386,10 +386,6 @@ class GrowthTest {
     GrowthGoal goal = new GrowthPlanner(survey()).grow(OptionalInt.of(groups), forced);
     apply(ChangeGrowth.of(map(), Optional.of(goal)));
     return goal;
-  }
-
-  private List<List<Integer>> pinsByGroup() {
-    return pinsByGroup(false);
   }
 
   private List<List<Integer>> pinsByGroup(boolean byDefault) {
