@@ -17,6 +17,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.slot.SlotRule;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeId;
+import io.raftwood.tree.model.TreeResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -147,7 +148,13 @@ final class SplitWrites {
                 tree, Bytes.utf8(name()), Bytes.EMPTY, Optional.of(FruitTree.FOUR));
     return new Write(
         tree.slot(0),
-        store -> store.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
+        store -> {
+          TreeResult result =
+              TreeResultCodec.decode(
+                  store.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
+          // A group and its model have logs of different lengths.
+          return result instanceof TreeResult.Dropped ? new TreeResult.Dropped() : result;
+        });
   }
 
   private String name() {
