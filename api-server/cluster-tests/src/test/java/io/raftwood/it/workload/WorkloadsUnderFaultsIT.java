@@ -5,6 +5,7 @@ import static io.raftwood.it.workload.FaultSchedule.Fault.KILL_LEADER;
 import static io.raftwood.it.workload.FaultSchedule.Fault.PAUSE_ANY;
 import static io.raftwood.it.workload.FaultSchedule.Fault.PAUSE_LEADER;
 import static io.raftwood.it.workload.FaultSchedule.Fault.STOP_ANY;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
@@ -13,6 +14,7 @@ import io.raftwood.it.TestSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +29,11 @@ class WorkloadsUnderFaultsIT {
   private final long seed = TestSettings.seed(NAME);
 
   @TempDir Path directory;
+
+  @BeforeAll
+  static void needsPython() throws Exception {
+    assumeTrue(PythonFailover.isInstalled(), "no Python with requests");
+  }
 
   @Test
   void oneGroupSurvivesKillsPausesAndRestarts() throws Exception {
@@ -56,6 +63,7 @@ class WorkloadsUnderFaultsIT {
         new Workloads(
             cluster,
             new PackageWorkload(cluster, seed),
+            new PythonFailover(cluster, directory),
             new ModelWorkload(cluster, groups, OPERATIONS, seed))) {
       workloads.startAndInjectTwice(new FaultSchedule(cluster, groups, seed), KILL_LEADER);
       workloads.stopAndVerify();
