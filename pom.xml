@@ -168,6 +168,11 @@
       </dependency>
       <dependency>
         <groupId>io.raftwood</groupId>
+        <artifactId>raftwood-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.raftwood</groupId>
         <artifactId>bench</artifactId>
         <version>${project.version}</version>
       </dependency>

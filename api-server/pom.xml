@@ -15,6 +15,7 @@
   <name>Raftwood api-server</name>
 
   <modules>
+    <module>client</module>
     <module>server</module>
     <module>cli</module>
     <module>cluster-tests</module>

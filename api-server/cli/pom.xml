@@ -19,6 +19,11 @@
       <groupId>io.raftwood</groupId>
       <artifactId>api-server</artifactId>
     </dependency>
+    <!-- Failover, retries and paging. -->
+    <dependency>
+      <groupId>io.raftwood</groupId>
+      <artifactId>raftwood-client</artifactId>
+    </dependency>
     <!-- "raftwood bench" and "raftwood torture". -->
     <dependency>
       <groupId>io.raftwood</groupId>

@@ -131,6 +131,7 @@ class ArchitectureTest {
           "com.alibaba.fastjson2..",
           "io.raftwood.server.http..",
           "io.raftwood.json",
+          "io.raftwood.client..",
           "io.raftwood.cli",
           "io.raftwood.cli.admin",
           "io.raftwood.cli.client",

@@ -33,7 +33,7 @@ final class Layers extends ArchCondition<JavaClass> {
           "raft",
           "peer",
           "change document json slot storage tls top bench.history",
-          "bytes concurrent level lua memory bench.json");
+          "bytes client concurrent level lua memory bench.json");
 
   private record Part(String name, int depth) {}
 

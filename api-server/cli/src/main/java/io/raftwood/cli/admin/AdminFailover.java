@@ -2,13 +2,14 @@ package io.raftwood.cli.admin;
 
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ApiResponse;
-import io.raftwood.cli.client.Attempts;
 import io.raftwood.cli.client.AuthFailures;
 import io.raftwood.cli.client.FailoverPolicy;
 import io.raftwood.cli.client.NodeClient;
-import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.client.transport.Response;
+import io.raftwood.client.transport.Retry;
+import io.raftwood.client.transport.UnsettledException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -26,7 +27,7 @@ record AdminFailover(Duration timeout) implements FailoverPolicy {
   }
 
   @Override
-  public boolean isDefinite(ApiResponse reply, boolean mayBeDone) {
+  public boolean isDefinite(Response reply, boolean mayBeDone) {
     return DEFINITE.contains(reply.status()) || reply.error().startsWith("no-such-");
   }
 
@@ -42,7 +43,7 @@ record AdminFailover(Duration timeout) implements FailoverPolicy {
   }
 
   @Override
-  public String reason(ApiResponse reply) {
+  public String reason(Response reply) {
     String first = reply.text().lines().findFirst().map(line -> " " + line).orElse("");
     return "HTTP " + reply.status() + (reply.error().isEmpty() ? "" : " " + reply.error()) + first;
   }
@@ -57,21 +58,21 @@ record AdminFailover(Duration timeout) implements FailoverPolicy {
   }
 
   @Override
-  public CommandFailedException failure(ApiRequest request, Attempts attempts) {
-    if (request.retry() == Retry.AT_MOST_ONCE && attempts.inDoubt().isPresent()) {
+  public CommandFailedException failure(ApiRequest request, UnsettledException unsettled) {
+    if (request.retry() == Retry.AT_MOST_ONCE && unsettled.findings().inDoubt().isPresent()) {
       return new CommandFailedException(
           ExitCode.UNAVAILABLE,
-          attempts.inDoubt().get()
+          unsettled.findings().inDoubt().get()
               + " gave no definite response: "
               + request.path()
               + " may have been executed, or may still be; check the cluster's state before you"
               + " repeat the command:"
-              + attempts.reasons());
+              + unsettled.reasons());
     }
     String summary =
-        attempts.responded()
+        unsettled.findings().responded()
             ? "no node could serve the request; retry, or see 'raftwood admin status':"
             : "no node responded; check that the nodes are running, and --endpoints:";
-    return new CommandFailedException(ExitCode.UNAVAILABLE, summary + attempts.reasons());
+    return new CommandFailedException(ExitCode.UNAVAILABLE, summary + unsettled.reasons());
   }
 }

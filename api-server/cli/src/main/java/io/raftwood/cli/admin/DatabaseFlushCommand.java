@@ -1,11 +1,11 @@
 package io.raftwood.cli.admin;
 
 import io.raftwood.cli.client.ApiRequest;
-import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.client.transport.Retry;
 import io.raftwood.kv.KvLimits;
 import java.io.PrintWriter;
 import java.util.UUID;

@@ -7,9 +7,9 @@ import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.Identity;
 import io.raftwood.cli.client.NodeClient;
 import io.raftwood.cli.client.NodeEndpoints;
-import io.raftwood.cli.client.ParallelRequests;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.client.transport.ParallelRequests;
 import io.raftwood.server.response.NodeResponse;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class NodeFanOut {
     Map<String, String> addresses = addresses(only);
     ApiRequest request = ApiRequest.of(method, path);
     Map<String, ParallelRequests.Result<ApiResponse>> all =
-        ParallelRequests.ofAll(
+        NodeClient.ofAll(
             addresses.keySet(),
             options.timeout(),
             name -> () -> client.send(addresses.get(name), request, options.timeout()));

@@ -6,10 +6,10 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.ResponseBody;
-import io.raftwood.cli.client.Retry;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.Gaps;
+import io.raftwood.client.transport.Retry;
 import io.raftwood.server.response.JsonSwitchResponse;
 import java.util.List;
 

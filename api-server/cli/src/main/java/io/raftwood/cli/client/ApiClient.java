@@ -2,26 +2,30 @@ package io.raftwood.cli.client;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.client.transport.Failover;
+import io.raftwood.client.transport.ParallelRequests;
+import io.raftwood.client.transport.Response;
+import io.raftwood.client.transport.Retry;
+import io.raftwood.client.transport.UnsettledException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * The HTTP client with failover: it tries the nodes in turn until one gives a definite response. It
- * moves on after a connection failure, a slow response or a transient error, as far as the
- * request's {@link Retry} allows. Not thread-safe.
- */
+/** A command's {@link Failover}, which turns all but success into its failure. Thread-safe. */
 public final class ApiClient {
   private final NodeClient http;
   private final FailoverPolicy policy;
+  private final Failover failover;
+  private volatile String respondedLast;
 
-  /** The endpoints in the order in which they are tried, unresponsive ones last. */
-  private final List<String> endpoints;
-
-  private String respondedLast;
+  @FunctionalInterface
+  private interface Sending {
+    Response send() throws UnsettledException;
+  }
 
   public ApiClient(List<String> endpoints, Identity identity, FailoverPolicy policy) {
     this(endpoints, new NodeClient(identity), policy);
@@ -31,18 +35,18 @@ public final class ApiClient {
     http.identity().encryption().prepare(endpoints);
     this.http = http;
     this.policy = policy;
-    this.endpoints = new ArrayList<>(endpoints);
+    this.failover = new Failover(endpoints, http.transport());
   }
 
   /** A client like this one that refuses no cluster for its feature level. */
   public ApiClient ofAnyLevel() {
-    return new ApiClient(endpoints, http.ofAnyLevel(), policy);
+    return new ApiClient(failover.endpoints(), http.ofAnyLevel(), policy);
   }
 
   /** A client that sends {@code header} as authorization, unless this one has a user. */
   public ApiClient withDefaultUser(String header) {
     Identity user = new Identity(Optional.of(header), http.identity().encryption());
-    return http.named() ? this : new ApiClient(endpoints, user, policy);
+    return http.named() ? this : new ApiClient(failover.endpoints(), user, policy);
   }
 
   /**
@@ -51,10 +55,10 @@ public final class ApiClient {
    * @throws CommandFailedException when there is none
    */
   public ApiResponse send(ApiRequest request) {
-    if (request.retry() != Retry.HEDGED && endpoints.size() > 1) {
+    if (request.retry() != Retry.HEDGED && failover.endpoints().size() > 1) {
       probe(request.target());
     }
-    return checked(request, new Attempts(http, policy, request).onAny(endpoints));
+    return checked(request, () -> failover.send(request.wire(), policy));
   }
 
   /** The body of a {@code GET}. */
@@ -76,9 +80,7 @@ public final class ApiClient {
   }
 
   private ApiResponse sendAndPreferResponder(ApiRequest request) {
-    ApiResponse reply = send(request);
-    endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(reply.endpoint())));
-    return reply;
+    return checked(request, () -> failover.sendAndPreferResponder(request.wire(), policy));
   }
 
   /** Finds a node that responds, for a request that goes to one node at a time. */
@@ -95,11 +97,17 @@ public final class ApiClient {
 
   /** Like {@link #send}, but with a single attempt, on the node that responded last. */
   ApiResponse sendOnce(ApiRequest request) {
-    String endpoint = Objects.requireNonNullElse(respondedLast, endpoints.get(0));
-    return checked(request, new Attempts(http, policy, request).onceOn(endpoint));
+    String endpoint = Objects.requireNonNullElse(respondedLast, failover.endpoints().getFirst());
+    return checked(request, () -> failover.sendOnce(endpoint, request.wire(), policy));
   }
 
-  private ApiResponse checked(ApiRequest request, ApiResponse reply) {
+  private ApiResponse checked(ApiRequest request, Sending sending) {
+    ApiResponse reply;
+    try {
+      reply = ApiResponse.of(sending.send());
+    } catch (UnsettledException e) {
+      throw e.findings().interrupted() ? NodeClient.interrupted() : policy.failure(request, e);
+    }
     respondedLast = reply.endpoint();
     policy.requireSuccess(request, reply, http.named());
     return reply;
@@ -107,7 +115,7 @@ public final class ApiClient {
 
   /** Sends a read to {@code nodes} and returns the successful responses that arrive promptly. */
   public List<ApiResponse> sendToEach(List<String> nodes, ApiRequest request) {
-    Duration wait = Attempts.least(ParallelRequests.PATIENCE, policy.timeout());
+    Duration wait = Collections.min(List.of(ParallelRequests.PATIENCE, policy.timeout()));
     return http.sendToEach(nodes, wait, node -> request).stream().filter(ApiResponse::ok).toList();
   }
 
@@ -119,7 +127,7 @@ public final class ApiClient {
     ApiResponse first = send(ClusterStatus.REQUEST);
     List<ApiResponse> all = new ArrayList<>(List.of(first));
     if (ClusterStatus.view(first) != ClusterStatus.View.COMPLETE) {
-      List<String> others = new ArrayList<>(endpoints);
+      List<String> others = new ArrayList<>(failover.endpoints());
       others.remove(first.endpoint());
       all.addAll(sendToEach(others, ClusterStatus.REQUEST));
       all.sort(Comparator.comparing(ClusterStatus::view).reversed());

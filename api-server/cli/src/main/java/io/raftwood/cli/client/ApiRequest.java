@@ -2,6 +2,10 @@ package io.raftwood.cli.client;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
+import io.raftwood.client.transport.Request;
+import io.raftwood.client.transport.Retry;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -126,9 +130,14 @@ public record ApiRequest(
     return (pairs.isEmpty() ? "" : pairs + "&") + name + "=" + value;
   }
 
-  /** Whether a body is sent, even an empty one. */
-  boolean hasBody() {
-    return !method.equals("GET");
+  /** The request as the transport takes it. */
+  Request wire() {
+    Map<String, String> headers = new HashMap<>();
+    idempotencyKey.ifPresent(key -> headers.put(Request.IDEMPOTENCY_KEY, key));
+    if (!method.equals("GET")) {
+      headers.put("Content-Type", type);
+    }
+    return new Request(method, uri(), headers, body.unsafeArray(), retry, writes);
   }
 
   /** Path and query. */

@@ -1,6 +1,7 @@
 package io.raftwood.cli.client;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.client.transport.Response;
 import java.util.OptionalLong;
 
 /**
@@ -32,6 +33,21 @@ public record ApiResponse(
    * @param offset the header {@code Val-Offset}
    */
   public record Copies(OptionalLong version1, OptionalLong version2, OptionalLong offset) {}
+
+  static ApiResponse of(Response response) {
+    return new ApiResponse(
+        response.endpoint(),
+        response.status(),
+        response.error(),
+        response.number("Version"),
+        response.number("Ttl"),
+        response.stale(),
+        new Copies(
+            response.number("Version1"),
+            response.number("Version2"),
+            response.number("Val-Offset")),
+        Bytes.wrap(response.body()));
+  }
 
   /** Whether the status is 200, without an {@code Error}. */
   public boolean ok() {

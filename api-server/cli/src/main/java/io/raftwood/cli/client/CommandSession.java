@@ -107,7 +107,7 @@ public final class CommandSession {
   }
 
   private ApiClient clientOf(List<String> nodes) {
-    nodes.forEach(NodeUrl::parse);
+    nodes.forEach(NodeEndpoints::parse);
     return new ApiClient(nodes, http, policy);
   }
 

@@ -3,9 +3,8 @@ package io.raftwood.cli.client;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.command.CommandFailedException;
-import java.nio.charset.StandardCharsets;
+import io.raftwood.client.transport.HttpTransport;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -94,8 +93,7 @@ public final class CredentialOptions {
 
   /** The {@code Authorization} header for basic authentication. */
   public static String header(String name, String password) {
-    byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
-    return "Basic " + Base64.getEncoder().encodeToString(pair);
+    return HttpTransport.authorization(name, password);
   }
 
   private String password(String name) {

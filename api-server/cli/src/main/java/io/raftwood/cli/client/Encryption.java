@@ -1,6 +1,8 @@
 package io.raftwood.cli.client;
 
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.client.transport.NodeUrl;
+import io.raftwood.client.transport.Tls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import javax.net.ssl.SSLSocketFactory;
  * A command's TLS configuration. It is loaded lazily, since most commands need no TLS and its setup
  * costs more than they do. Thread-safe.
  */
-public final class Encryption {
+public final class Encryption implements Tls {
   private final Optional<Path> ca;
   private final Optional<Path> certificate;
   private final Optional<Path> key;
@@ -40,9 +42,21 @@ public final class Encryption {
     return new Encryption(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** Whether a CA file was given. */
-  boolean namesAuthority() {
-    return ca.isPresent();
+  @Override
+  public String adviceOnHttps() {
+    return ", and --ca FILE for the cluster's CA certificate";
+  }
+
+  @Override
+  public String adviceOnRejection() {
+    return ", see --cert and --key";
+  }
+
+  @Override
+  public String trustedIssuers() {
+    return ca.isPresent()
+        ? "the CA in --ca"
+        : "a CA that this machine trusts; give the cluster's CA certificate with --ca FILE";
   }
 
   /** The user that the client's certificate stands for. */
@@ -70,8 +84,8 @@ public final class Encryption {
     return context.get();
   }
 
-  /** Always one instance, since the JDK pools connections by socket factory. */
-  synchronized SSLSocketFactory sockets() {
+  @Override
+  public synchronized SSLSocketFactory sockets() {
     if (sockets.isEmpty()) {
       sockets = Optional.of(context().getSocketFactory());
     }

@@ -2,6 +2,8 @@ package io.raftwood.cli.client;
 
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.client.transport.ForeignResponseException;
+import io.raftwood.client.transport.Response;
 import io.raftwood.level.FeatureLevel;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -35,7 +37,7 @@ final class LevelCheck {
   /** Sends a {@code GET} to the node in question. */
   @FunctionalInterface
   interface Node {
-    ApiResponse get(String uri) throws IOException;
+    Response get(String uri) throws IOException;
   }
 
   /** A check that lets everything pass. */
@@ -43,6 +45,13 @@ final class LevelCheck {
     LevelCheck none = new LevelCheck();
     none.settled = true;
     return none;
+  }
+
+  /** Throws the refusal of the cluster, if that is why an attempt on another thread has failed. */
+  static void rethrow(IOException failure) {
+    if (failure.getCause() instanceof CommandFailedException e && e.token().equals(TOO_OLD)) {
+      throw e;
+    }
   }
 
   /** Notes the {@link #HEADER} of a response. */
@@ -60,12 +69,12 @@ final class LevelCheck {
    * @throws CommandFailedException if the cluster's level is too low
    * @throws ForeignResponseException if a proxy reaches no node
    */
-  Optional<ApiResponse> beforeWrite(String endpoint, Node node) throws IOException {
+  Optional<Response> beforeWrite(String endpoint, Node node) throws IOException {
     if (settled || passed.contains(endpoint)) {
       return Optional.empty();
     }
     try {
-      ApiResponse metrics = node.get("/metrics");
+      Response metrics = node.get("/metrics");
       if (gauge(metrics, LEVEL).orElse(0) >= FeatureLevel.OLDEST_SERVED) {
         settled = true;
       } else if (!passed.contains(endpoint)) {
@@ -91,7 +100,7 @@ final class LevelCheck {
     }
   }
 
-  private static void requireHighEnough(String endpoint, Node node, ApiResponse metrics)
+  private static void requireHighEnough(String endpoint, Node node, Response metrics)
       throws IOException {
     if (!metrics.text().contains("\nraftwood_")) {
       return;
@@ -123,7 +132,7 @@ final class LevelCheck {
   }
 
   /** The whole part of the gauge {@code name}, which has no labels. */
-  private static OptionalInt gauge(ApiResponse metrics, String name) {
+  private static OptionalInt gauge(Response metrics, String name) {
     String text = metrics.text();
     int at = text.indexOf("\n" + name + " ");
     int from = at + name.length() + 2;

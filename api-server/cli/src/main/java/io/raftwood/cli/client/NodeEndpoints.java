@@ -1,6 +1,8 @@
 package io.raftwood.cli.client;
 
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.client.transport.NodeUrl;
+import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Endpoint;
 import java.time.Duration;
 import java.util.HashMap;
@@ -78,13 +80,26 @@ public final class NodeEndpoints {
         encrypted.stream()
             .filter(one -> !known.containsValue(one) && host(one).equals(host))
             .findFirst()
-            .map(NodeUrl::parse)
-            .orElse(new Endpoint(host, NodeUrl.parse(encrypted.get(0)).port()));
+            .map(NodeEndpoints::parse)
+            .orElse(new Endpoint(host, parse(encrypted.get(0)).port()));
     return NodeUrl.ENCRYPTED + guess;
   }
 
+  /**
+   * Host and port of {@code endpoint}.
+   *
+   * @throws CommandFailedException (usage) when it has another form
+   */
+  static Endpoint parse(String endpoint) {
+    try {
+      return Endpoint.parse(NodeUrl.bare(endpoint));
+    } catch (ConfigException e) {
+      throw CommandFailedException.usage("--endpoints: " + e.getMessage());
+    }
+  }
+
   private static String host(String endpoint) {
-    return NodeUrl.parse(endpoint).host();
+    return parse(endpoint).host();
   }
 
   private static Map<String, String> identify(List<String> endpoints, Identity identity) {

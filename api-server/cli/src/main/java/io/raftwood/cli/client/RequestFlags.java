@@ -4,14 +4,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.text.Encoding;
 import io.raftwood.cli.text.Output;
+import io.raftwood.client.transport.DataPolicy;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Options of every command that reads or writes data. */
 public class RequestFlags extends ConnectionOptions {
-  /** Nodes remember an idempotency key for ten minutes, so no retry may come later. */
-  private static final int TIMEOUT_MAX = 300;
-
   @Option(
       names = {"-o", "--output"},
       description =
@@ -50,7 +48,7 @@ public class RequestFlags extends ConnectionOptions {
   }
 
   public int timeoutSeconds() {
-    if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_MAX) {
+    if (timeoutSeconds < 1 || timeoutSeconds > DataPolicy.TIMEOUT_MAX.toSeconds()) {
       throw CommandFailedException.usage("--timeout: " + timeoutSeconds + " is not within 1..300");
     }
     return timeoutSeconds;

@@ -1,8 +1,8 @@
 /**
- * The HTTP client of the command line: credentials, TLS, retries and failover.
+ * The command line's side of the client library's transport: options, credentials, the check of the
+ * feature level, and the messages and exit codes of failures.
  *
  * <p>Belongs here: what all commands that contact nodes have in common. Does not belong here: the
- * meaning of a request or a rejection. Commands run on the main thread; each request has its own
- * thread, so that a node that stops reading cannot block the command.
+ * meaning of a request or a rejection, or failover and retries.
  */
 package io.raftwood.cli.client;

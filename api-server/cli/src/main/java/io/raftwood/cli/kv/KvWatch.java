@@ -3,8 +3,8 @@ package io.raftwood.cli.kv;
 import com.alibaba.fastjson2.JSONException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.CommandStream;
 import io.raftwood.cli.client.DataFlags;
-import io.raftwood.cli.client.ResponseStream;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
@@ -105,7 +105,7 @@ final class KvWatch implements Callable<Integer> {
     CommandSession session =
         new CommandSession(options, streams, spec.commandLine().getErr(), refusals);
     try {
-      new ResponseStream(options, refusals, spec.commandLine().getErr())
+      new CommandStream(options, refusals, spec.commandLine().getErr())
           .follow(
               () -> request.withField("from", from), line -> take(parsed(line), session, program));
       return ExitCode.OK;

@@ -8,6 +8,7 @@ import io.raftwood.cli.MockLevel;
 import io.raftwood.cli.MockNode;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.client.transport.Retry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
 import java.io.IOException;
 
 /** A connection failure: the request has not reached the node. */
-final class NotSentException extends IOException {
+public final class NotSentException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  NotSentException(IOException cause) {
+  public NotSentException(IOException cause) {
     super(cause.getMessage(), cause);
   }
 }

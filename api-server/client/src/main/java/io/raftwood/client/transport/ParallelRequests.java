@@ -1,8 +1,5 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
-import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.ExitCode;
-import io.raftwood.concurrent.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,7 +29,8 @@ public final class ParallelRequests<A> {
 
   /** Daemon threads without a bound: one that hangs is abandoned, and another is created. */
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(Daemons.named("request"));
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().daemon().name("raftwood-request").factory());
 
   private final BlockingQueue<Result<A>> arrived = new LinkedBlockingQueue<>();
   private final Set<String> open = new HashSet<>();
@@ -62,7 +60,8 @@ public final class ParallelRequests<A> {
    * @return the results by endpoint
    */
   public static <A> Map<String, Result<A>> ofAll(
-      Collection<String> endpoints, Duration limit, Function<String, Query<A>> question) {
+      Collection<String> endpoints, Duration limit, Function<String, Query<A>> question)
+      throws InterruptedException {
     ParallelRequests<A> questions = new ParallelRequests<>();
     endpoints.forEach(endpoint -> questions.ask(endpoint, limit, question.apply(endpoint)));
     Map<String, Result<A>> all = new LinkedHashMap<>();
@@ -73,7 +72,7 @@ public final class ParallelRequests<A> {
   }
 
   /** Starts a request to {@code endpoint} that times out after {@code limit}. */
-  public void ask(String endpoint, Duration limit, Query<A> question) {
+  void ask(String endpoint, Duration limit, Query<A> question) {
     open.add(endpoint);
     CompletableFuture<A> future = new CompletableFuture<>();
     future
@@ -100,36 +99,21 @@ public final class ParallelRequests<A> {
     return cause instanceof IOException failure ? failure : new IOException(cause);
   }
 
-  /**
-   * The next response to arrive; empty when none does within {@code wait}.
-   *
-   * @throws CommandFailedException if the {@link LevelCheck} has refused the cluster
-   */
-  public Optional<Result<A>> next(Duration wait) {
-    try {
-      Optional<Result<A>> response =
-          Optional.ofNullable(arrived.poll(wait.toMillis(), TimeUnit.MILLISECONDS));
-      response.ifPresent(one -> open.remove(one.endpoint()));
-      Optional<IOException> failure = response.flatMap(Result::failure);
-      if (failure.isPresent()
-          && failure.get().getCause() instanceof CommandFailedException refusal
-          && refusal.token().equals(LevelCheck.TOO_OLD)) {
-        throw refusal;
-      }
-      return response;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailedException(ExitCode.FAILED, "interrupted");
-    }
+  /** The next response to arrive; empty when none does within {@code wait}. */
+  Optional<Result<A>> next(Duration wait) throws InterruptedException {
+    Optional<Result<A>> response =
+        Optional.ofNullable(arrived.poll(wait.toMillis(), TimeUnit.MILLISECONDS));
+    response.ifPresent(one -> open.remove(one.endpoint()));
+    return response;
   }
 
   /** Whether a request to {@code endpoint} is in flight. */
-  public boolean awaits(String endpoint) {
+  boolean awaits(String endpoint) {
     return open.contains(endpoint);
   }
 
   /** Whether any request is in flight. */
-  public boolean awaitsSomebody() {
+  boolean awaitsSomebody() {
     return !open.isEmpty();
   }
 }

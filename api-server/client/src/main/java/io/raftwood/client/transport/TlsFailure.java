@@ -1,4 +1,4 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,9 +9,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Error messages and advice for TLS failures. */
-public final class TlsFailure {
+final class TlsFailure {
   /** The {@code Error} with which an HTTPS port responds to a plain HTTP request. */
-  public static final String WANTED = "https-required";
+  static final String WANTED = "https-required";
 
   /** Common to the JDK's two messages for a plaintext response. */
   private static final String NOT_TLS = "recognized SSL message";
@@ -21,11 +21,9 @@ public final class TlsFailure {
   private TlsFailure() {}
 
   /** The failure for a {@link #WANTED} response; the node has not executed the request. */
-  public static ConnectException wanted(String endpoint) {
+  static ConnectException wanted(String endpoint, Tls tls) {
     return new ConnectException(
-        "the node speaks HTTPS; use https://"
-            + NodeUrl.bare(endpoint)
-            + ", and --ca FILE for the cluster's CA certificate");
+        "the node speaks HTTPS; use https://" + NodeUrl.bare(endpoint) + tls.adviceOnHttps());
   }
 
   /**
@@ -33,7 +31,7 @@ public final class TlsFailure {
    *
    * @return a {@link ConnectException} if the node has seen nothing of the request
    */
-  public static IOException explained(String endpoint, Encryption encryption, IOException failure) {
+  static IOException explained(String endpoint, Tls tls, IOException failure) {
     if (!(failure instanceof SSLException)) {
       return failure;
     }
@@ -42,17 +40,18 @@ public final class TlsFailure {
       return unsent("the node speaks plain HTTP; use http://" + NodeUrl.bare(endpoint), failure);
     }
     return failure instanceof SSLHandshakeException
-        ? unsent(description(encryption, failure, message), failure)
+        ? unsent(description(tls, failure, message), failure)
         : failure;
   }
 
-  private static String description(Encryption encryption, IOException failure, String message) {
+  private static String description(Tls tls, IOException failure, String message) {
     // Newer JDKs put the alert's name in front.
     int refused = message.indexOf(REFUSED);
     if (refused >= 0) {
       return "the node rejected the TLS handshake ("
           + message.substring(refused + REFUSED.length())
-          + "); its log says why, see --cert and --key";
+          + "); its log says why"
+          + tls.adviceOnRejection();
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateExpiredException
@@ -63,10 +62,7 @@ public final class TlsFailure {
       }
     }
     if (message.contains("PKIX path")) {
-      return encryption.namesAuthority()
-          ? "the node's certificate was not issued by the CA in --ca"
-          : "the node's certificate was not issued by a CA that this machine trusts; give"
-              + " the cluster's CA certificate with --ca FILE";
+      return "the node's certificate was not issued by " + tls.trustedIssuers();
     }
     return failure.getCause() instanceof CertificateException
         ? "the node's certificate is not for this address: " + message

@@ -1,16 +1,14 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The attempts of one request. Not thread-safe. */
-public final class Attempts {
+final class Attempts {
   static final String UNKNOWN = "outcome-unknown";
 
   /** A node responds within ten seconds, by default, if it can. */
@@ -21,71 +19,74 @@ public final class Attempts {
 
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  private final ParallelRequests<ApiResponse> questions = new ParallelRequests<>();
+  private final ParallelRequests<Response> questions = new ParallelRequests<>();
   private final Map<String, String> reasons = new LinkedHashMap<>();
   private final long start = System.nanoTime();
-  private final NodeClient http;
-  private final FailoverPolicy policy;
-  private final ApiRequest request;
+  private final Transport http;
+  private final RetryPolicy policy;
+  private final Request request;
   private Optional<String> inDoubt = Optional.empty();
-  private ApiResponse reply;
+  private Response reply;
   private boolean reachable;
   private boolean mayBeDone;
+  private boolean hopeless;
 
-  Attempts(NodeClient http, FailoverPolicy policy, ApiRequest request) {
+  Attempts(Transport http, RetryPolicy policy, Request request) {
     this.http = http;
     this.policy = policy;
     this.request = request;
   }
 
-  /** Returns the first definite response, and moves unresponsive {@code endpoints} to the end. */
-  ApiResponse onAny(List<String> endpoints) {
-    while (!settledInRound(endpoints) && !settledInPause()) {
-      if (!worthAnotherRound()) {
-        throw policy.failure(request, this);
+  /** Returns the first definite response. */
+  Response onAny(List<String> endpoints) throws UnsettledException {
+    try {
+      while (!settledInRound(endpoints) && !settledInPause()) {
+        if (!worthAnotherRound()) {
+          throw unsettled();
+        }
       }
+      return reply;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw unsettled();
     }
-    endpoints.sort(Comparator.comparing(questions::awaits));
-    return reply;
   }
 
   /** Returns the definite response to a single attempt. */
-  ApiResponse onceOn(String endpoint) {
-    ask(endpoint);
-    if (!settledWithin(attemptTimeout())) {
-      throw policy.failure(request, this);
+  Response onceOn(String endpoint) throws UnsettledException {
+    try {
+      ask(endpoint);
+      if (settledWithin(attemptTimeout())) {
+        return reply;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
-    return reply;
+    throw unsettled();
   }
 
-  /** A line for each node that was tried; each begins with a line break. */
-  public String reasons() {
-    return reasons.entrySet().stream()
-        .map(entry -> "\n  " + entry.getKey() + ": " + entry.getValue())
-        .collect(Collectors.joining());
+  /** Whether an attempt at {@code endpoint} is still in flight. */
+  boolean awaits(String endpoint) {
+    return questions.awaits(endpoint);
   }
 
-  /** Whether any node has responded. */
-  public boolean responded() {
-    return reply != null;
+  private UnsettledException unsettled() {
+    return new UnsettledException(
+        reasons,
+        new UnsettledException.Findings(
+            reply != null,
+            reachable || questions.awaitsSomebody(),
+            inDoubt,
+            mayBeDone(),
+            Thread.currentThread().isInterrupted()));
   }
 
-  /** The last node that got the request and did not tell its outcome. */
-  public Optional<String> inDoubt() {
-    return inDoubt;
-  }
-
-  /** Whether a node accepted a connection in the last round, or still may. */
-  boolean reachable() {
-    return reachable || questions.awaitsSomebody();
-  }
-
-  boolean mayBeDone() {
+  private boolean mayBeDone() {
     return mayBeDone || request.writes() && questions.awaitsSomebody();
   }
 
   /** Tries each endpoint that has no attempt in flight, until a response is definite. */
-  private boolean settledInRound(List<String> endpoints) {
+  private boolean settledInRound(List<String> endpoints) throws InterruptedException {
     reachable = false;
     for (String endpoint : endpoints) {
       boolean due = policy.repeatsRounds() ? hasTime() : !reasons.containsKey(endpoint);
@@ -99,7 +100,7 @@ public final class Attempts {
     return false;
   }
 
-  private boolean settledInPause() {
+  private boolean settledInPause() throws InterruptedException {
     return worthAnotherRound() && settledWithin(least(PAUSE, left()));
   }
 
@@ -114,11 +115,15 @@ public final class Attempts {
   }
 
   private boolean maySend() {
-    return request.retry() != Retry.AT_MOST_ONCE
-        || inDoubt.isEmpty() && !questions.awaitsSomebody();
+    return !hopeless
+        && (request.retry() != Retry.AT_MOST_ONCE
+            || inDoubt.isEmpty() && !questions.awaitsSomebody());
   }
 
-  private void ask(String endpoint) {
+  private void ask(String endpoint) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     Duration timeout = attemptTimeout();
     reasons.put(endpoint, "no response");
     questions.ask(endpoint, timeout, () -> http.send(endpoint, request, timeout));
@@ -145,12 +150,12 @@ public final class Attempts {
   }
 
   /** Whether the next response arrives in time and is definite. */
-  private boolean settledWithin(Duration wait) {
-    Optional<ParallelRequests.Result<ApiResponse>> next = questions.next(wait);
+  private boolean settledWithin(Duration wait) throws InterruptedException {
+    Optional<ParallelRequests.Result<Response>> next = questions.next(wait);
     return next.isPresent() && settledBy(next.get());
   }
 
-  private boolean settledBy(ParallelRequests.Result<ApiResponse> next) {
+  private boolean settledBy(ParallelRequests.Result<Response> next) {
     next.failure().ifPresent(failure -> failed(next.endpoint(), failure));
     if (next.response().isEmpty()) {
       return false;
@@ -165,6 +170,7 @@ public final class Attempts {
       return true;
     }
     reasons.put(reply.endpoint(), policy.reason(reply));
+    hopeless |= policy.isHopeless(reply);
     return false;
   }
 

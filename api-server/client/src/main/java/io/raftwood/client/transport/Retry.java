@@ -1,4 +1,4 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
 /** When a request may be sent again. */
 public enum Retry {

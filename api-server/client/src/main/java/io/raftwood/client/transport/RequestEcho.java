@@ -1,4 +1,4 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
 import java.net.HttpURLConnection;
 import java.util.Map;
@@ -16,8 +16,8 @@ final class RequestEcho {
   private RequestEcho() {}
 
   /** An ID that no cached response has. */
-  static String newId() {
-    return "cli-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+  static String newId(String client) {
+    return client + "-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
   }
 
   /** Whether a node has sent {@code response} to the request with {@code id} and {@code path}. */

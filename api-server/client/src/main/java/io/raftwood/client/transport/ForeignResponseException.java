@@ -1,4 +1,4 @@
-package io.raftwood.cli.client;
+package io.raftwood.client.transport;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -7,7 +7,7 @@ import java.net.HttpURLConnection;
  * A response that is not a node's, such as a proxy's error or a sign-in page. Whatever its status,
  * it tells no more about the request's outcome than a lost response does.
  */
-final class ForeignResponseException extends IOException {
+public final class ForeignResponseException extends IOException {
   private static final long serialVersionUID = 1L;
   private static final int TOO_MANY_REQUESTS = 429;
 
@@ -25,12 +25,12 @@ final class ForeignResponseException extends IOException {
   }
 
   /** This response to a probe, as the failure of a request that was therefore held back. */
-  ForeignResponseException beforeSending() {
+  public ForeignResponseException beforeSending() {
     return new ForeignResponseException(status, false);
   }
 
   /** Whether it is the error of a proxy that may reach a node later. */
-  boolean isTransient() {
+  public boolean isTransient() {
     return status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == TOO_MANY_REQUESTS;
   }
 

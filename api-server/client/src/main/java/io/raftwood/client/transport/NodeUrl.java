@@ -1,8 +1,4 @@
-package io.raftwood.cli.client;
-
-import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.server.config.ConfigException;
-import io.raftwood.server.config.Endpoint;
+package io.raftwood.client.transport;
 
 /**
  * A node's endpoint as a user writes it: {@code host:port}, {@code http://host:port} or {@code
@@ -10,7 +6,7 @@ import io.raftwood.server.config.Endpoint;
  */
 public final class NodeUrl {
   private static final String PLAIN = "http://";
-  static final String ENCRYPTED = "https://";
+  public static final String ENCRYPTED = "https://";
 
   private NodeUrl() {}
 
@@ -25,24 +21,11 @@ public final class NodeUrl {
   }
 
   /** {@code endpoint} as {@code host:port}. */
-  static String bare(String endpoint) {
+  public static String bare(String endpoint) {
     String behind =
         isEncrypted(endpoint)
             ? endpoint.substring(ENCRYPTED.length())
             : endpoint.startsWith(PLAIN) ? endpoint.substring(PLAIN.length()) : endpoint;
     return behind.endsWith("/") ? behind.substring(0, behind.length() - 1) : behind;
-  }
-
-  /**
-   * Host and port of {@code endpoint}.
-   *
-   * @throws CommandFailedException (usage) when it has another form
-   */
-  static Endpoint parse(String endpoint) {
-    try {
-      return Endpoint.parse(bare(endpoint));
-    } catch (ConfigException e) {
-      throw CommandFailedException.usage("--endpoints: " + e.getMessage());
-    }
   }
 }
