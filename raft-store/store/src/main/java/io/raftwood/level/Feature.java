@@ -104,6 +104,8 @@ public enum Feature {
   WRONG_KIND_KEYS(10),
   /** Setting a member's score again can check its version and renew its expiry. */
   RENEWED_SCORES(10),
+  /** A condition of a transaction can expect a record's revision. */
+  REVISION_GUARDS(10),
   /** The revocation of a node's certificates outlasts its removal. */
   LASTING_REVOCATIONS(10),
   /** Data groups know the limits of databases, and let no key grow above its database's. */

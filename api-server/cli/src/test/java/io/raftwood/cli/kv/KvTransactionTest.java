@@ -52,7 +52,7 @@ class KvTransactionTest {
     assertThat(second.out().lines())
         .containsExactly(
             "{\"status\":200,\"branch\":\"else\",\"unmet-line\":1}",
-            "{\"status\":200,\"version\":1,\"body\":\"é\"}");
+            "{\"status\":200,\"version\":1,\"rev\":1,\"body\":\"é\"}");
   }
 
   @Test

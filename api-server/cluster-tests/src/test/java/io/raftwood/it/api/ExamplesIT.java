@@ -89,7 +89,8 @@ class ExamplesIT {
   private static String output(String program, String file) throws Exception {
     Ended ended = run(List.of(program, EXAMPLES.resolve(file).toString()));
     assertThat(ended.exit()).as("exit code of %s\n%s", file, ended.output()).isZero();
-    return ended.output();
+    // Revisions count all writes of the cluster.
+    return ended.output().replaceAll("\"rev\":\\d+", "\"rev\":...");
   }
 
   private static Ended run(List<String> command) throws Exception {

@@ -10,6 +10,10 @@ public enum Outcome {
   NOT_FOUND,
   /** The expected version was not met. */
   VERSION_CONFLICT,
+  /** The record is not as {@code If-Match} or {@code If-None-Match} asks. */
+  PRECONDITION_FAILED,
+  /** The record has a revision that the reader named in {@code If-None-Match}. */
+  NOT_MODIFIED,
   /** Two replicas hold the record with different values. */
   DIVERGED_VALUES,
   /** Two replicas hold the record with equal values and different versions. */
@@ -43,6 +47,8 @@ public enum Outcome {
    * detail names both.
    */
   MISSPELLED_GUARD,
+  /** A write that is not of one record has a conditional header; the detail names it. */
+  UNSUPPORTED_PRECONDITION,
 
   /** A request names a database that it cannot be in; the detail says why. */
   WRONG_DATABASE,

@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.kv.KvStore;
 import io.raftwood.memory.ByteBudget;
+import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.SlowLog;
@@ -15,6 +16,7 @@ import io.raftwood.server.http.call.DatabaseRoutes;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
+import io.raftwood.server.http.call.Preconditions;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.Route;
@@ -24,6 +26,7 @@ import io.raftwood.top.RequestSampler;
 import io.undertow.server.HttpServerExchange;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -56,10 +59,12 @@ record HttpContext(
 
   /** A context for the key endpoints of {@code records}, whose requests are counted nowhere. */
   HttpContext forRecords(KvStore records, SyncStatus sync, SharedContext shared) {
+    Transactions none =
+        (_, _, _) -> CompletableFuture.failedFuture(new UnsupportedOperationException());
     return new HttpContext(
         settings,
         new DatabaseRoutes(
-            new KvHandler(new RecordRequests(records, sync, settings)).routes(), List.of()),
+            new KvHandler(new RecordRequests(records, none, sync, settings)).routes(), List.of()),
         table,
         responder,
         shared.budget(),
@@ -89,6 +94,20 @@ record HttpContext(
     if (strictly && !RequestHead.isOriginals(exchange)) {
       return found.refusing(Reply.of(Outcome.NOT_FOUND));
     }
-    return found.allows(exchange.getRequestMethod().toString()) ? found : found.refused();
+    return found.allows(exchange.getRequestMethod().toString())
+        ? guarded(found, exchange)
+        : found.refused();
+  }
+
+  /** Refuses a write that would ignore a conditional header, unless the original does so too. */
+  private Route guarded(Route route, HttpServerExchange exchange) {
+    if (!route.changes()
+        || route.family().writesOneRecord()
+        || settings.dialect().strict() && route.family().ofHustdb()) {
+      return route;
+    }
+    return Preconditions.firstHeader(exchange)
+        .map(name -> route.refusing(Reply.of(Outcome.UNSUPPORTED_PRECONDITION, name)))
+        .orElse(route);
   }
 }

@@ -17,6 +17,7 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongRequestListener;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeRow;
+import io.raftwood.server.http.call.Preconditions;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
@@ -250,6 +251,11 @@ final class OpenRequest
         : Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
   }
 
+  @Override
+  public Preconditions preconditions() {
+    return context.settings().dialect().strict() ? Preconditions.NONE : Preconditions.of(exchange);
+  }
+
   /** Only writes ask for it. Strict mode ignores unknown headers where the original does. */
   private Optional<String> idempotencyKey() {
     RequestConduit head = RequestHead.conduit(exchange);
@@ -397,7 +403,9 @@ final class OpenRequest
     if (row.close() || context.draining().get()) {
       exchange.setPersistent(false);
     }
-    if (tellsId(row.status())) {
+    // Ordinary responses carry no request ID: the API contracts have no such header, and a response
+    // must not depend on how long it took.
+    if (id.isGiven() || row.status() >= FAULTS || outcome == Outcome.INTERNAL_FAULT) {
       exchange.getResponseHeaders().put(RequestId.HEADER, id.text());
     }
     context.responder().send(exchange, row, reply);
@@ -417,14 +425,6 @@ final class OpenRequest
       abort();
     }
     return kept;
-  }
-
-  /**
-   * Ordinary responses carry no request ID: the API contracts have no such header, and a response
-   * must not depend on how long it took.
-   */
-  private boolean tellsId(int status) {
-    return id.isGiven() || status >= FAULTS || outcome == Outcome.INTERNAL_FAULT;
   }
 
   /** Ends the request if it has timed out. */

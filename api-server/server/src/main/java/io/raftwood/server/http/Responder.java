@@ -21,8 +21,8 @@ import org.xnio.channels.StreamSinkChannel;
 
 /**
  * Writes a {@link Reply} as the HTTP response that its row of the outcome table specifies: the only
- * class that sets a status. Every response has {@code Content-Type}, and all but streams {@code
- * Content-Length}. Thread-safe; methods run on the exchange's I/O thread.
+ * class that sets a status. Every response has {@code Content-Type}, and all but streams and 304
+ * {@code Content-Length}. Thread-safe; methods run on the exchange's I/O thread.
  */
 public final class Responder {
   private static final HttpString VERSION = HttpString.tryFromString("Version");
@@ -50,12 +50,12 @@ public final class Responder {
   private static final int UNAUTHORIZED = 401;
 
   private final String serverName;
-  private final boolean tellsTtl;
+  private final boolean strict;
 
   /** Strict mode sends the original's {@code Server} header. */
   Responder(HustdbDialect dialect) {
     this.serverName = dialect.strict() ? "nginx/1.12.0" : "raftwood";
-    this.tellsTtl = !dialect.strict();
+    this.strict = dialect.strict();
   }
 
   /** Sends {@code reply}; afterwards the connection closes if the exchange is not persistent. */
@@ -67,10 +67,13 @@ public final class Responder {
     Bytes body = body(row, reply);
     HeaderMap headers = introduce(exchange);
     headers.put(Headers.CONTENT_TYPE, contentType(row, reply));
-    headers.put(Headers.CONTENT_LENGTH, Integer.toString(body.length() + reply.moreBytes()));
+    // In a 304, the length would be taken for that of the value.
+    if (row.status() != StatusCodes.NOT_MODIFIED) {
+      headers.put(Headers.CONTENT_LENGTH, Integer.toString(body.length() + reply.moreBytes()));
+    }
     describe(headers, row, reply);
-    if (tellsTtl && reply.ttl() > 0) {
-      headers.put(TTL, Long.toString(reply.ttl()));
+    if (!strict) {
+      describeRecord(headers, reply);
     }
     if (exchange.getRequestMethod().equals(Methods.HEAD)) {
       write(exchange, Bytes.EMPTY);
@@ -132,6 +135,15 @@ public final class Responder {
     }
     if (reply.outcome() == Outcome.METHOD_NOT_ALLOWED && !reply.detail().isEmpty()) {
       headers.put(Headers.ALLOW, reply.detail());
+    }
+  }
+
+  private static void describeRecord(HeaderMap headers, Reply reply) {
+    if (reply.ttl() > 0) {
+      headers.put(TTL, Long.toString(reply.ttl()));
+    }
+    if (reply.revision() > 0) {
+      headers.put(Headers.ETAG, "\"" + reply.revision() + "\"");
     }
   }
 

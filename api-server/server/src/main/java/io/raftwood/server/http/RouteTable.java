@@ -127,7 +127,8 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
 
   private List<Route> records(DatabaseStores own) {
     HttpSettings settings = shared.settings();
-    RecordRequests requests = new RecordRequests(own.records(), admin.sync(), settings);
+    RecordRequests requests =
+        new RecordRequests(own.records(), stores.transactions(), admin.sync(), settings);
     return concat(
         new KvHandler(requests).routes(),
         new HashHandler(requests).routes(),

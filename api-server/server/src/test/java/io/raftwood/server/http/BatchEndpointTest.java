@@ -55,12 +55,12 @@ class BatchEndpointTest {
           .containsSubsequence(
               "{\"status\":200,\"version\":1}",
               "{\"status\":200,\"version\":2}",
-              "{\"status\":200,\"version\":2,\"body\":\"two & more\"}",
+              "{\"status\":200,\"version\":2,\"rev\":2,\"body\":\"two & more\"}",
               "{\"status\":200,\"version\":1}",
               "{\"status\":200,\"body\":\"10\"}",
               "{\"status\":200,\"version\":1}",
               "{\"status\":200,\"version\":1}",
-              "{\"status\":200,\"version\":1,\"body\":\"-5\"}",
+              "{\"status\":200,\"version\":1,\"rev\":6,\"body\":\"-5\"}",
               "{\"status\":200}",
               "{\"status\":200,\"body\":\"x\"}",
               "{\"status\":200,\"body\":{\"status\":\"success\",\"code\":0,\"data\":\"ok\"}}");
@@ -137,9 +137,9 @@ class BatchEndpointTest {
                   "{\"call\":\"get\",\"key\":\"caf\u00e9 & %41\"}"))
           .containsExactly(
               "{\"status\":200,\"version\":1}",
-              "{\"status\":200,\"version\":1,\"body64\":\"AP8=\"}",
+              "{\"status\":200,\"version\":1,\"rev\":1,\"body64\":\"AP8=\"}",
               "{\"status\":200,\"version\":1}",
-              "{\"status\":200,\"version\":1,\"body\":\"\u20ac\"}");
+              "{\"status\":200,\"version\":1,\"rev\":2,\"body\":\"\u20ac\"}");
       assertThat(server.ask("GET", "/get?key=%00%26%25%3D%2B%FF%20").body())
           .isEqualTo(new byte[] {0, (byte) 0xff});
     }
@@ -184,6 +184,7 @@ class BatchEndpointTest {
   @Test
   void numbersAreStoredAsTheyAreWrittenOrRefused() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
+      int revision = 0;
       for (String number :
           List.of("1e2", "0.00000001", "2e308", "-0", "1.50", "1.23456789012345678901e2")) {
         assertThat(
@@ -192,7 +193,9 @@ class BatchEndpointTest {
                     "{\"call\":\"put\",\"key\":\"" + number + "\",\"val\":" + number + "}",
                     "{\"call\":\"get\",\"key\":" + number + "}"))
             .last()
-            .isEqualTo("{\"status\":200,\"version\":1,\"body\":\"" + number + "\"}");
+            .isEqualTo(
+                "{\"status\":200,\"version\":1,\"rev\":%d,\"body\":\"%s\"}"
+                    .formatted(++revision, number));
       }
       String line = "{\"call\":\"%s\",\"tb\":\"%s\",\"key\":\"k\",\"%s\":%s}";
       for (String number : List.of("1.9", "1e2", "9223372036854775808", "18446744073709551617")) {
@@ -276,7 +279,8 @@ class BatchEndpointTest {
       assertThat(response.header("Content-Type")).isEqualTo(BINARY);
       ByteReader responses = new ByteReader(Bytes.wrap(response.body()));
       assertResponse(responses, 200, "version", Bytes.utf8("1"));
-      assertResponse(responses, 200, "version", Bytes.utf8("1"), "body", any);
+      assertResponse(
+          responses, 200, "version", Bytes.utf8("1"), "rev", Bytes.utf8("1"), "body", any);
       assertResponse(responses, 404, "version", Bytes.utf8("0"), "error", Bytes.utf8("not-found"));
       assertResponse(responses, 200, "body", Bytes.utf8("3"));
       assertThat(responses.varint()).isEqualTo(200);

@@ -55,6 +55,7 @@ class PlainProgramsTest {
             .containsExactlyInAnyOrder(
                 "connection",
                 "version",
+                "etag",
                 "server",
                 "content-type",
                 "content-length",

@@ -82,11 +82,12 @@ class RangeEndpointTest {
     server.ask("POST", "/sadd?tb=s", bytes("m"));
     server.ask("POST", "/zadd?tb=z&score=-5", bytes("m"));
     assertThat(ask("/range?tb=h:1").text())
-        .contains("[{\"key\":\"Zg==\",\"val\":\"dg==\",\"ver\":1}]");
+        .contains("[{\"key\":\"Zg==\",\"val\":\"dg==\",\"ver\":1,\"rev\":1}]");
     assertThat(ask("/range?tb=h%3A1&count=1").text()).contains("\"count\":1");
-    assertThat(ask("/range?tb=s").text()).contains("[{\"key\":\"bQ==\",\"ver\":1}]");
+    assertThat(ask("/range?tb=s").text()).contains("[{\"key\":\"bQ==\",\"ver\":1,\"rev\":2}]");
     assertThat(ask("/range?tb=s&count=1").text()).contains("\"count\":1");
-    assertThat(ask("/range?tb=z").text()).contains("[{\"key\":\"bQ==\",\"val\":\"-5\",\"ver\":1}]");
+    assertThat(ask("/range?tb=z").text())
+        .contains("[{\"key\":\"bQ==\",\"val\":\"-5\",\"ver\":1,\"rev\":3}]");
     assertThat(ask("/range?tb=z&count=1").text()).contains("\"count\":1");
     assertThat(ask("/range?tb=none").text()).contains("[]");
     assertThat(ask("/range").text()).contains("[]");

@@ -180,8 +180,9 @@ class RecordedExchangesTest {
       assertThat(headers.remove("error")).isNotEmpty();
     }
     if (!strict) {
-      // Ours: what the record has left to live.
+      // Ours: what the record has left to live, and its revision.
       headers.remove("ttl");
+      headers.remove("etag");
     }
     assertThat(response.status() + " " + response.reason()).isEqualTo(expected.status());
     assertThat(headers).isEqualTo(expected.headers());

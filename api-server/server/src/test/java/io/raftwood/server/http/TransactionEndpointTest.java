@@ -46,7 +46,7 @@ class TransactionEndpointTest {
         .containsExactly(
             "{\"status\":200,\"branch\":\"then\"}",
             "{\"status\":200,\"version\":1}",
-            "{\"status\":200,\"version\":1,\"body\":\"1\"}");
+            "{\"status\":200,\"version\":1,\"rev\":1,\"body\":\"1\"}");
     assertThat(
             responses(
                 "{\"if\":\"exist\",\"key\":\"a\"}",
@@ -248,6 +248,8 @@ class TransactionEndpointTest {
                 .varint(0)
                 .varint(200)
                 .text("version")
+                .text("1")
+                .text("rev")
                 .text("1")
                 .text("body")
                 .sized(any)

@@ -132,10 +132,10 @@ public final class KvMachine implements TransactionalMachine {
     KvResult read = KvResultCodec.decode(reply);
     KvResult result = read instanceof KvResult.Expiring expiring ? expiring.record() : read;
     if (result instanceof KvResult.Found found) {
-      return Optional.of(new RecordState(found.version(), found.value()));
+      return Optional.of(new RecordState(found.version(), found.modRevision(), found.value()));
     }
     if (result instanceof KvResult.Exists exists) {
-      return Optional.of(new RecordState(exists.version(), Bytes.EMPTY));
+      return Optional.of(new RecordState(exists.version(), exists.modRevision(), Bytes.EMPTY));
     }
     if (result instanceof KvResult.Absent || result instanceof KvResult.WrongKind) {
       return Optional.empty();

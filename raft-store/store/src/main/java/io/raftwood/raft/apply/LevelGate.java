@@ -1,5 +1,6 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.level.Feature;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
@@ -68,7 +69,11 @@ public final class LevelGate {
   private int needed(Transaction transaction) {
     IntStream commands = transaction.commands().mapToInt(this::needed);
     IntStream queries = transaction.queries().mapToInt(this::needed);
-    return highest(IntStream.concat(commands, queries));
+    boolean byRevision =
+        transaction.conditions().stream().anyMatch(one -> one.expected().revision().isPresent());
+    return Math.max(
+        byRevision ? Feature.REVISION_GUARDS.level() : FeatureLevel.FIRST,
+        highest(IntStream.concat(commands, queries)));
   }
 
   private int needed(Query query) {

@@ -13,31 +13,53 @@ import java.util.OptionalLong;
  * @param value exactly this one
  * @param min the value is a number, and not below it
  * @param max the value is a number, and not above it
+ * @param revision that of the record's last write; 0 = there is no such record
  */
 public record Expectation(
-    OptionalLong version, Optional<Bytes> value, OptionalLong min, OptionalLong max) {
+    OptionalLong version,
+    Optional<Bytes> value,
+    OptionalLong min,
+    OptionalLong max,
+    OptionalLong revision) {
   /** There is such a record. */
   public static final Expectation EXISTS =
       new Expectation(
           OptionalLong.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
+  /** An expectation of any revision. */
+  public Expectation(
+      OptionalLong version, Optional<Bytes> value, OptionalLong min, OptionalLong max) {
+    this(version, value, min, max, OptionalLong.empty());
+  }
+
+  /** The record was last written at {@code revision}. */
+  public static Expectation ofRevision(long revision) {
+    OptionalLong any = OptionalLong.empty();
+    return new Expectation(any, Optional.empty(), any, any, OptionalLong.of(revision));
+  }
+
   /** Whether {@code found} is as wanted; empty = there is no such record. */
   public boolean isMetBy(Optional<RecordState> found) {
     if (found.isEmpty()) {
-      return equals(absence());
+      return isOfAbsence();
     }
     RecordState record = found.get();
     if (record.equals(RecordState.OTHER_TYPE)) {
       return equals(EXISTS);
     }
-    return (version.isEmpty() || version.getAsLong() == record.version())
+    return version.orElse(record.version()) == record.version()
+        && revision.orElse(record.revision()) == record.revision()
         && (value.isEmpty() || value.get().equals(record.value()))
         && (min.isEmpty() && max.isEmpty() || isBetween(DecimalText.parse(record.value())));
   }
 
-  private static Expectation absence() {
-    return new Expectation(
-        OptionalLong.of(0), Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
+  private boolean isOfAbsence() {
+    return !equals(EXISTS)
+        && version.orElse(0) == 0
+        && revision.orElse(0) == 0
+        && value.isEmpty()
+        && min.isEmpty()
+        && max.isEmpty();
   }
 
   private boolean isBetween(OptionalLong number) {

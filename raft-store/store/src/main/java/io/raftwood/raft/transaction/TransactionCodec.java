@@ -28,6 +28,11 @@ public final class TransactionCodec {
   private static final int LARGE_FORMAT = 2;
   private static final int WITH_WORK_MAX = 3;
 
+  /** The bits of a condition's first byte. */
+  private static final int HOLDS = 1;
+
+  private static final int WITH_REVISION = 2;
+
   private static final int DONE = 1;
   private static final int REFUSED = 2;
   private static final int TOO_LONG = 3;
@@ -68,6 +73,7 @@ public final class TransactionCodec {
     for (Condition condition : transaction.conditions()) {
       Expectation expected = condition.expected();
       bytes += 2L + ByteWriter.sizedLength(condition.query().payload());
+      bytes += expected.revision().isPresent() ? Long.BYTES : 0;
       bytes += 1L + expected.value().map(ByteWriter::sizedLength).orElse(0);
       bytes +=
           encodedBytes(expected.version())
@@ -91,14 +97,16 @@ public final class TransactionCodec {
 
   private static void write(ByteWriter writer, Condition condition) {
     requireOpen(condition.query().family());
-    writer.u8(condition.holds() ? 1 : 0).u8(condition.query().family());
-    writer.sized(condition.query().payload());
     Expectation expected = condition.expected();
+    writer.u8(
+        (condition.holds() ? HOLDS : 0) | (expected.revision().isPresent() ? WITH_REVISION : 0));
+    writer.u8(condition.query().family()).sized(condition.query().payload());
     write(writer, expected.version());
     writer.u8(expected.value().isPresent() ? 1 : 0);
     expected.value().ifPresent(writer::sized);
     write(writer, expected.min());
     write(writer, expected.max());
+    expected.revision().ifPresent(writer::u64);
   }
 
   private static void write(ByteWriter writer, OptionalLong number) {
@@ -191,12 +199,16 @@ public final class TransactionCodec {
   }
 
   private static Condition readCondition(ByteReader reader) {
-    boolean holds = flag(reader);
+    int flags = reader.count(HOLDS | WITH_REVISION);
     Query query = new Query(family(reader), reader.sized());
     OptionalLong version = number(reader);
     Optional<Bytes> value = flag(reader) ? Optional.of(reader.sized()) : Optional.empty();
+    OptionalLong min = number(reader);
+    OptionalLong max = number(reader);
+    OptionalLong revision =
+        (flags & WITH_REVISION) == 0 ? OptionalLong.empty() : OptionalLong.of(reader.u64());
     return new Condition(
-        holds, query, new Expectation(version, value, number(reader), number(reader)));
+        (flags & HOLDS) != 0, query, new Expectation(version, value, min, max, revision));
   }
 
   private static Step readStep(ByteReader reader) {

@@ -46,6 +46,9 @@ final class BatchResponses {
     OutcomeRow row = table.row(route.family(), reply.outcome());
     fields.begin(row.status());
     version(row.version(), reply);
+    if (reply.revision() > 0) {
+      fields.number("rev", reply.revision());
+    }
     if (!row.error().isEmpty()) {
       fields.text("error", row.errorToken(reply.detail()));
     }

@@ -47,11 +47,12 @@ final class TransactionFields implements LineFields<TransactionLine> {
 
   private static Map<String, Set<String>> conditions() {
     Map<String, Set<String>> all = new HashMap<>();
-    List.of("get", "hget", "dt/get")
-        .forEach(call -> all.put(call, Set.of("ver", "val", "min", "max")));
-    all.put("zscore", Set.of("ver", "min", "max"));
+    List.of("get", "hget")
+        .forEach(call -> all.put(call, Set.of("ver", "rev", "val", "min", "max")));
+    all.put("dt/get", Set.of("ver", "val", "min", "max"));
+    all.put("zscore", Set.of("ver", "rev", "min", "max"));
     List.of("exist", "hexist", "sismember", "zismember")
-        .forEach(call -> all.put(call, Set.of("ver")));
+        .forEach(call -> all.put(call, Set.of("ver", "rev")));
     return all;
   }
 
@@ -93,6 +94,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
       if (field.name().equals("idempotency-key")) {
         throw new MalformedException("a transaction has one key, in the header");
       }
+      refuseVersionZero(field);
       if (!found.isCondition() || !isExpected(field.name())) {
         fields.take(field.name(), field.value());
       } else if (expected.put(field.name(), field.value()) != null) {
@@ -100,6 +102,15 @@ final class TransactionFields implements LineFields<TransactionLine> {
       }
     }
     return new TransactionLine(found, fields.line(number), expectation(expected));
+  }
+
+  /** A write would take it for "any version", although a condition takes it for "absent". */
+  private void refuseVersionZero(Parameter field) {
+    if (calls.get(name).family().writes()
+        && field.name().equals("ver")
+        && NumberText.signed64(field.value().toUtf8()).equals(OptionalLong.of(0))) {
+      throw new MalformedException("ver 0 on a write, use a condition");
+    }
   }
 
   /** Whether a field of a condition says what is expected, and does not name the record. */
@@ -121,11 +132,16 @@ final class TransactionFields implements LineFields<TransactionLine> {
     if (version.orElse(0) < 0) {
       throw new MalformedException("ver is no version");
     }
+    OptionalLong revision = number(expected, "rev");
+    if (revision.orElse(0) < 0) {
+      throw new MalformedException("rev is no revision");
+    }
     return new Expectation(
         version,
         Optional.ofNullable(expected.get("val")),
         number(expected, "min"),
-        number(expected, "max"));
+        number(expected, "max"),
+        revision);
   }
 
   private static OptionalLong number(Map<String, Bytes> expected, String field) {

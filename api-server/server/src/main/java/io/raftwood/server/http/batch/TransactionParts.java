@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * A bundle that collects a transaction's commands and queries, so that they become one command.
  * Confined to one thread.
  */
-final class TransactionParts implements Bundle {
+public final class TransactionParts implements Bundle {
   private final List<Part> parts = new ArrayList<>();
 
   /**
@@ -26,11 +26,11 @@ final class TransactionParts implements Bundle {
    * @param owner names the group of its records
    * @param response to be completed with its result
    */
-  record Part(
+  public record Part(
       Supplier<Optional<String>> owner, Step step, CompletableFuture<Replicated<Bytes>> response) {}
 
   /** The parts so far, in the order in which they were added. */
-  List<Part> parts() {
+  public List<Part> parts() {
     return parts;
   }
 
@@ -53,7 +53,7 @@ final class TransactionParts implements Bundle {
   }
 
   /** Drops the payloads, so that they can be freed once the transaction has been encoded. */
-  void dropPayloads() {
+  public void dropPayloads() {
     parts.replaceAll(part ->
         new Part(
             part.owner(),

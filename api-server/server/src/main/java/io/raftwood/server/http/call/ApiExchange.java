@@ -56,6 +56,15 @@ public interface ApiExchange {
    */
   Optional<String> header(String name);
 
+  /**
+   * The conditional headers. A call within a batch has none.
+   *
+   * @throws RequestRefusedException when one is malformed
+   */
+  default Preconditions preconditions() {
+    return Preconditions.NONE;
+  }
+
   /** The key that a call within a batch has from the batch's {@code Idempotency-Key}. */
   default Optional<ClientKey> inheritedKey() {
     return Optional.empty();

@@ -14,6 +14,8 @@ import java.util.Set;
 public enum Guard {
   /** The version that a record must have. */
   VERSION("ver", conditions()),
+  /** The revision that a record must have. */
+  REVISION("the header If-Match, or a condition of /txn", revisions()),
   /** The value that an entry or a property of a tree must have. */
   OLD_VALUE("old_value", conditions()),
   /** The key under which a write is done once. */
@@ -40,6 +42,10 @@ public enum Guard {
   Guard(String advice, Set<String> spellings) {
     this.advice = advice;
     this.spellings = spellings;
+  }
+
+  private static Set<String> revisions() {
+    return Set.of("rev", "revision", "ifrev", "ifrevision", "modrevision", "etag", "ifnonematch");
   }
 
   private static Set<String> conditions() {

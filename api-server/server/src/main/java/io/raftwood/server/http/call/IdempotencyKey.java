@@ -53,6 +53,9 @@ public final class IdempotencyKey {
       fields.add(Bytes.utf8(field.name()));
       fields.add(field.value());
     }
+    if (call.preconditions().arePresent()) {
+      fields.add(Bytes.utf8(call.preconditions().canonical()));
+    }
     return ClientKey.digest(fields);
   }
 

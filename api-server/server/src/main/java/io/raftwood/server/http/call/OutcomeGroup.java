@@ -60,6 +60,11 @@ public enum OutcomeGroup {
         || this == BATCH;
   }
 
+  /** Whether each request writes one record, and so can depend on its revision. */
+  public boolean writesOneRecord() {
+    return this == PUT || this == DEL || this == INCR;
+  }
+
   /** Whether requests only read records and trees, so that they can be retried. */
   public boolean readsOnly() {
     return switch (this) {

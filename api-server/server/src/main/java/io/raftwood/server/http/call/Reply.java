@@ -18,6 +18,7 @@ import java.util.List;
  *     pair}
  * @param body used where the table says {@code own} or {@code pair}
  * @param more pieces that follow the body: the heap may have no space for one array of them all
+ * @param revision that of the record's last write; 0 = not reported
  */
 public record Reply(
     Outcome outcome,
@@ -29,7 +30,8 @@ public record Reply(
     Copies copies,
     Bytes body,
     String contentType,
-    List<Bytes> more) {
+    List<Bytes> more,
+    long revision) {
   /** The content type of hustdb's responses. */
   public static final String TEXT = "text/plain";
 
@@ -66,25 +68,45 @@ public record Reply(
   /** An outcome about {@code detail}. */
   public static Reply of(Outcome outcome, String detail) {
     return new Reply(
-        outcome, detail, 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, Bytes.EMPTY, TEXT, List.of());
+        outcome,
+        detail,
+        0,
+        -1,
+        Freshness.UNSAID,
+        0,
+        Copies.UNSAID,
+        Bytes.EMPTY,
+        TEXT,
+        List.of(),
+        0);
   }
 
   /** An outcome with the record's version. */
   public static Reply version(Outcome outcome, long version) {
     return new Reply(
-        outcome, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, Bytes.EMPTY, TEXT, List.of());
+        outcome,
+        "",
+        version,
+        -1,
+        Freshness.UNSAID,
+        0,
+        Copies.UNSAID,
+        Bytes.EMPTY,
+        TEXT,
+        List.of(),
+        0);
   }
 
   /** A record's value with its version. */
   public static Reply value(long version, Bytes value) {
     return new Reply(
-        Outcome.OK, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, value, TEXT, List.of());
+        Outcome.OK, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, value, TEXT, List.of(), 0);
   }
 
   /** An outcome with a body. */
   public static Reply body(Outcome outcome, Bytes body, String contentType) {
     return new Reply(
-        outcome, "", 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, body, contentType, List.of());
+        outcome, "", 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, body, contentType, List.of(), 0);
   }
 
   /** A success whose body is all of {@code pieces}, at least one. */
@@ -99,7 +121,8 @@ public record Reply(
         Copies.UNSAID,
         pieces.get(0),
         contentType,
-        pieces.subList(1, pieces.size()));
+        pieces.subList(1, pieces.size()),
+        0);
   }
 
   /** The length of the pieces that follow the body. */
@@ -110,13 +133,13 @@ public record Reply(
   /** A listing of {@code keys} elements. */
   public static Reply listing(int keys, Bytes json) {
     return new Reply(
-        Outcome.OK, "", 0, keys, Freshness.UNSAID, 0, Copies.UNSAID, json, TEXT, List.of());
+        Outcome.OK, "", 0, keys, Freshness.UNSAID, 0, Copies.UNSAID, json, TEXT, List.of(), 0);
   }
 
   /** A copy with another body. */
   public Reply with(Bytes value) {
     return new Reply(
-        outcome, detail, version, keys, freshness, ttl, copies, value, contentType, more);
+        outcome, detail, version, keys, freshness, ttl, copies, value, contentType, more, revision);
   }
 
   /** A copy with the freshness of {@code found}, if the read was local or stale. */
@@ -128,7 +151,8 @@ public record Reply(
   /** A copy with the freshness headers. */
   public Reply read(long index, boolean isStale) {
     Freshness said = new Freshness(index, isStale);
-    return new Reply(outcome, detail, version, keys, said, ttl, copies, body, contentType, more);
+    return new Reply(
+        outcome, detail, version, keys, said, ttl, copies, body, contentType, more, revision);
   }
 
   /** Two copies that differ: their versions, 0 = there is none, and their values. */
@@ -136,14 +160,37 @@ public record Reply(
       Outcome outcome, long version1, long version2, Bytes value1, Bytes value2) {
     Copies both = new Copies(List.of(), version2, value1.length());
     Bytes values = value1.concat(value2);
-    return new Reply(outcome, "", version1, -1, Freshness.UNSAID, 0, both, values, TEXT, List.of());
+    return new Reply(
+        outcome, "", version1, -1, Freshness.UNSAID, 0, both, values, TEXT, List.of(), 0);
   }
 
   /** A copy with the record's remaining time to live. */
   public Reply expiring(long millisLeft) {
     long seconds = (millisLeft + MILLIS - 1) / MILLIS;
     return new Reply(
-        outcome, detail, version, keys, freshness, seconds, copies, body, contentType, more);
+        outcome,
+        detail,
+        version,
+        keys,
+        freshness,
+        seconds,
+        copies,
+        body,
+        contentType,
+        more,
+        revision);
+  }
+
+  /** A copy with the revision of the record. */
+  public Reply at(long written) {
+    return new Reply(
+        outcome, detail, version, keys, freshness, ttl, copies, body, contentType, more, written);
+  }
+
+  /** A copy with another outcome, and without the body. */
+  public Reply as(Outcome other) {
+    return new Reply(
+        other, "", version, keys, freshness, ttl, copies, Bytes.EMPTY, TEXT, List.of(), revision);
   }
 
   /** A copy that names the nodes whose replicas lag. */
@@ -152,6 +199,7 @@ public record Reply(
       return this;
     }
     Copies said = new Copies(nodes, copies.version2(), copies.offset());
-    return new Reply(outcome, detail, version, keys, freshness, ttl, said, body, contentType, more);
+    return new Reply(
+        outcome, detail, version, keys, freshness, ttl, said, body, contentType, more, revision);
   }
 }

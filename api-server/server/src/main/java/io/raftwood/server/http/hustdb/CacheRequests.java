@@ -147,7 +147,9 @@ public final class CacheRequests {
           switch (name) {
             case "keep-ttl" -> parameters.flag(call.query(), name, false) == setsExpiry;
             case "ttl", "expires-in" -> !setsExpiry && !isZero(call, name);
-            default -> Guard.VERSION.isMeantBy(name) && !isZero(call, name);
+            default ->
+                Guard.REVISION.isMeantBy(name)
+                    || Guard.VERSION.isMeantBy(name) && !isZero(call, name);
           };
       if (unmet) {
         throw malformed(name);

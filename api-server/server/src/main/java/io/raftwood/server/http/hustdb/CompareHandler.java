@@ -11,6 +11,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.Preconditions;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
@@ -49,7 +50,8 @@ public final class CompareHandler {
 
   private void compare(ApiExchange call, RecordId id) {
     RequestOptions options = RequestOptions.linearizable(call.deadline(), call.executor());
-    call.respondWhen(store.compare(id, options), CompareHandler::reply);
+    Preconditions wanted = call.preconditions();
+    call.respondWhen(store.compare(id, options), found -> wanted.ofRead(reply(found)));
   }
 
   private static Reply reply(Comparison comparison) {
@@ -75,7 +77,7 @@ public final class CompareHandler {
     if (!first.get().value().equals(value)) {
       return Reply.pair(Outcome.DIVERGED_VALUES, version1, version2, first.get().value(), value);
     }
-    // Clients cannot see mod-revisions: if nothing else differs, only the alarm reports it.
+    // If only the revisions differ, the response has none, and only the alarm reports it.
     return version1 == version2
         ? Reply.value(version1, value)
         : Reply.pair(Outcome.DIVERGED_VERSIONS, version1, version2, Bytes.EMPTY, value);

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Responses of {@code range}, written straight to bytes. Records have the form of {@link
- * ListingJson} and, if they expire, the seconds that they have left.
+ * ListingJson}, their revision and, if they expire, the seconds that they have left.
  */
 final class RangeJson {
   private static final byte[] START = ascii("{\"records\":[");
@@ -21,6 +21,7 @@ final class RangeJson {
   private static final byte[] FURTHER = ascii(",{\"key\":\"");
   private static final byte[] VALUE = ascii("\",\"val\":\"");
   private static final byte[] VERSION = ascii("\",\"ver\":");
+  private static final byte[] REVISION = ascii(",\"rev\":");
   private static final byte[] FOLDER = ascii("\",\"folder\":true}");
   private static final byte[] TTL = ascii(",\"ttl\":");
   private static final byte[] CURSOR = ascii("],\"cursor\":");
@@ -73,7 +74,8 @@ final class RangeJson {
       bytes += VALUE.length + (isPlain(named.kind()) ? value.length() : Base64Text.length(value));
     }
     int ttl = record.millisLeft() > 0 ? TTL.length + DecimalText.length(secondsLeft(record)) : 0;
-    return bytes + DecimalText.length(record.version()) + ttl;
+    int revision = REVISION.length + DecimalText.length(record.modRevision());
+    return bytes + DecimalText.length(record.version()) + revision + ttl;
   }
 
   private void behindName(Ranged record, RecordKind kind) {
@@ -82,6 +84,7 @@ final class RangeJson {
       value(record.value().get(), kind);
     }
     json.raw(VERSION).raw(DecimalText.format(record.version()));
+    json.raw(REVISION).raw(DecimalText.format(record.modRevision()));
     if (record.millisLeft() > 0) {
       json.raw(TTL).raw(DecimalText.format(secondsLeft(record)));
     }

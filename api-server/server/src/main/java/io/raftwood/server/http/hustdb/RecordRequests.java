@@ -10,6 +10,7 @@ import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.client.settings.HttpSettings;
@@ -18,10 +19,12 @@ import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.NumberText;
 import io.raftwood.server.http.call.PercentCode;
+import io.raftwood.server.http.call.Preconditions;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
 import io.raftwood.top.Subject;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Parameter parsing and execution for all record endpoints. Runs on I/O threads. Methods that read
@@ -32,14 +35,17 @@ public final class RecordRequests {
   private static final KvResult.Handler<Reply> REPLIES = new ResultReply();
 
   private final KvStore store;
+  private final ConditionalWrites conditional;
   private final HustdbDialect dialect;
   private final RequestParameters parameters;
   private final SyncStatus sync;
   private final int keyBytesMax;
 
   /** Requests to {@code store}; {@code sync} knows which replicas lag. */
-  public RecordRequests(KvStore store, SyncStatus sync, HttpSettings settings) {
+  public RecordRequests(
+      KvStore store, Transactions transactions, SyncStatus sync, HttpSettings settings) {
     this.store = store;
+    this.conditional = new ConditionalWrites(store, transactions);
     this.sync = sync;
     this.dialect = settings.dialect();
     this.parameters = new RequestParameters(dialect);
@@ -161,6 +167,7 @@ public final class RecordRequests {
 
   /** {@code ver}; 0 = unconditional. */
   long expectedVersion(ApiExchange call) {
+    parameters.refuseMisspelled(call, Guard.REVISION);
     if (parameters.raw(call.query(), "ver").isEmpty()) {
       parameters.refuseMisspelled(call, Guard.VERSION);
     }
@@ -174,16 +181,23 @@ public final class RecordRequests {
   /** Queries the store with the requested {@code consistency}, and responds. */
   void read(ApiExchange call, KvQuery query) {
     RequestOptions options = parameters.readOptions(call);
+    Preconditions wanted = call.preconditions();
     call.respondWhen(
         store.query(query, options),
-        found -> found.value().dispatch(REPLIES).freshAs(found, options.consistency()));
+        found ->
+            wanted.ofRead(found.value().dispatch(REPLIES)).freshAs(found, options.consistency()));
   }
 
   /** Executes {@code command} on {@code id} and responds. */
   void write(ApiExchange call, RecordId id, KvCommand command) {
     RequestOptions options = parameters.writeOptions(call);
-    call.respondWhen(
-        store.execute(command, options),
-        done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id.in(call.database()))));
+    Preconditions wanted = call.preconditions();
+    UnaryOperator<Reply> synced = reply -> reply.lagging(sync.lagging(id.in(call.database())));
+    if (wanted.arePresent()) {
+      call.respondWhen(conditional.execute(wanted, id, command, options), synced);
+    } else {
+      call.respondWhen(
+          store.execute(command, options), done -> synced.apply(done.value().dispatch(REPLIES)));
+    }
   }
 }

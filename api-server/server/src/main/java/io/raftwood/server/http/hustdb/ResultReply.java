@@ -29,12 +29,12 @@ final class ResultReply implements KvResult.Handler<Reply> {
 
   @Override
   public Reply found(KvResult.Found result) {
-    return Reply.value(result.version(), result.value());
+    return Reply.value(result.version(), result.value()).at(result.modRevision());
   }
 
   @Override
   public Reply exists(KvResult.Exists result) {
-    return Reply.version(Outcome.OK, result.version());
+    return Reply.version(Outcome.OK, result.version()).at(result.modRevision());
   }
 
   @Override
