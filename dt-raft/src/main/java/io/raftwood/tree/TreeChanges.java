@@ -18,6 +18,7 @@ import io.raftwood.tree.structure.EntryRow;
 import io.raftwood.tree.structure.NodeProperties;
 import io.raftwood.tree.structure.NodeView;
 import io.raftwood.tree.structure.OrderedTree;
+import io.raftwood.tree.structure.Removable;
 import io.raftwood.tree.structure.StructureObserver;
 import io.raftwood.tree.structure.TreeCatalog;
 import io.raftwood.tree.structure.TreePurge;
@@ -74,10 +75,8 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
       return new TreeResult.CompareFailed();
     }
     if (stored.isPresent()) {
-      tree.get().delete(command.key(), stored.get());
+      remove(command.tree(), tree.get(), command.key(), stored.get());
       save(tree.get());
-      ChangeTarget entry = subject(command.tree(), command.key());
-      context.changes().removed(entry, ChangeType.DELETED, stored.get().version());
     }
     return new TreeResult.Deleted(stored.isPresent());
   }
@@ -138,6 +137,45 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
   @Override
   public TreeResult purge(TreeCommand.Purge command) {
     return TreePurge.run(context, command.limit());
+  }
+
+  @Override
+  public TreeResult put(TreeCommand.Put command) {
+    Optional<OrderedTree> tree = findOrCreate(command.tree(), command.creation());
+    if (tree.isEmpty()) {
+      return new TreeResult.NoSuchTree();
+    }
+    Bytes key = command.key();
+    Optional<Bytes> old = tree.get().value(key);
+    old.ifPresent(value -> tree.get().replace(key, value, entry(command.value())));
+    NodeId leaf =
+        old.isPresent()
+            ? tree.get().leafOf(key)
+            : tree.get().insert(key, entry(command.value())).orElseThrow();
+    save(tree.get());
+    written(command.tree(), key, command.value());
+    return new TreeResult.Stored(leaf, old.isPresent());
+  }
+
+  @Override
+  public TreeResult delRange(TreeCommand.DelRange command) {
+    Optional<OrderedTree> tree = find(command.tree());
+    if (tree.isEmpty()) {
+      return new TreeResult.NoSuchTree();
+    }
+    Removable found = Removable.find(context, tree.get().number(), command);
+    if (command.whole() && found.more()) {
+      return found.full() ? new TreeResult.RangeTooLong() : new TreeResult.Crowded();
+    }
+    found.entries().forEach((key, stored) -> remove(command.tree(), tree.get(), key, stored));
+    save(tree.get());
+    return new TreeResult.RangeDeleted(
+        found.entries().size(), found.more(), context.budget().entryIndex());
+  }
+
+  private void remove(TreeId id, OrderedTree tree, Bytes key, EntryRow stored) {
+    tree.delete(key, stored);
+    context.changes().removed(subject(id, key), ChangeType.DELETED, stored.version());
   }
 
   private Optional<OrderedTree> find(TreeId id) {

@@ -1,5 +1,6 @@
 package io.raftwood.tree;
 
+import static io.raftwood.tree.TreeFields.BOUNDS;
 import static io.raftwood.tree.TreeFields.ENTRY;
 import static io.raftwood.tree.TreeFields.FORMAT;
 import static io.raftwood.tree.TreeFields.KEY;
@@ -16,6 +17,8 @@ import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import io.raftwood.tree.model.Fanout;
@@ -23,11 +26,13 @@ import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeCommand.CasMetaProp;
 import io.raftwood.tree.model.TreeCommand.Create;
+import io.raftwood.tree.model.TreeCommand.DelRange;
 import io.raftwood.tree.model.TreeCommand.Delete;
 import io.raftwood.tree.model.TreeCommand.Drop;
 import io.raftwood.tree.model.TreeCommand.Insert;
 import io.raftwood.tree.model.TreeCommand.Load;
 import io.raftwood.tree.model.TreeCommand.Purge;
+import io.raftwood.tree.model.TreeCommand.Put;
 import io.raftwood.tree.model.TreeCommand.SetCas;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -43,6 +48,8 @@ public final class TreeCommandCodec {
   private static final int DROP = 2;
   private static final int DELETE = 4;
   private static final int PURGE = 8;
+  private static final int PUT = 9;
+  private static final int DEL_RANGE = 10;
 
   private static final Layout<Fanout> FANOUT =
       f -> {
@@ -71,6 +78,8 @@ public final class TreeCommandCodec {
           .add(6, CasMetaProp.class, TreeCommandCodec::casMetaProp)
           .add(7, Load.class, TreeCommandCodec::load)
           .add(PURGE, Purge.class, f -> new Purge(f.count(Purge::limit, 1, PURGE_ROWS_MAX)))
+          .add(PUT, Put.class, TreeCommandCodec::put)
+          .add(DEL_RANGE, DelRange.class, TreeCommandCodec::delRange)
           .exhaustive()
           .inFormat(FORMAT);
 
@@ -92,11 +101,27 @@ public final class TreeCommandCodec {
 
   /** Whether {@code bytes} are a command that only removes, as far as its tag says. */
   public static boolean removes(Bytes bytes) {
-    if (bytes.length() < 2 || bytes.at(0) != FORMAT) {
-      return false;
-    }
-    int tag = bytes.at(1);
-    return tag == DROP || tag == DELETE || tag == PURGE;
+    int tag = TreeFields.tagOf(bytes);
+    return tag == DROP || tag == DELETE || tag == PURGE || tag == DEL_RANGE;
+  }
+
+  /** The feature level that the command in {@code bytes} needs. */
+  static int level(Bytes bytes) {
+    return TreeFields.tagOf(bytes) >= PUT ? Feature.TREE_RANGES.level() : FeatureLevel.FIRST;
+  }
+
+  private static Put put(Fields<Put> f) {
+    TreeId tree = f.field(Put::tree, TREE);
+    Optional<Fanout> creation = f.optional(Put::creation, FANOUT);
+    return new Put(tree, f.field(Put::key, KEY), f.field(Put::value, VALUE), creation);
+  }
+
+  private static DelRange delRange(Fields<DelRange> f) {
+    return new DelRange(
+        f.field(DelRange::tree, TREE),
+        f.field(DelRange::bounds, BOUNDS),
+        f.count(DelRange::limit, 1, TreeLimits.DELETE_ENTRIES_MAX),
+        f.flag(DelRange::whole));
   }
 
   private static Insert insert(Fields<Insert> f) {

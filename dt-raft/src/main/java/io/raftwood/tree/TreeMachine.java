@@ -91,6 +91,21 @@ public final class TreeMachine implements TransactionalMachine {
   }
 
   @Override
+  public int commandLevel(Bytes command) {
+    return TreeCommandCodec.level(command);
+  }
+
+  @Override
+  public int queryLevel(Bytes query) {
+    return TreeQueryCodec.level(query);
+  }
+
+  @Override
+  public boolean isCrowded(Bytes result) {
+    return result.equals(TreeResultCodec.CROWDED);
+  }
+
+  @Override
   public Bytes query(QueryContext context, Bytes query) {
     TreeQuery decoded = TreeQueryCodec.decode(query);
     InnerRowCache cache = known.get(context.database());
@@ -131,6 +146,8 @@ public final class TreeMachine implements TransactionalMachine {
     TreeResult said = TreeResultCodec.decode(result);
     return said instanceof TreeResult.CompareFailed
         || said instanceof TreeResult.NoSuchTree
-        || said instanceof TreeResult.NoSuchNode;
+        || said instanceof TreeResult.NoSuchNode
+        || said instanceof TreeResult.RangeTooLong
+        || said instanceof TreeResult.Crowded;
   }
 }

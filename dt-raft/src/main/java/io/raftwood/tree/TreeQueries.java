@@ -72,6 +72,16 @@ record TreeQueries(StorageView view, Ownership ownership, InnerRowCache known)
     return ofNode(query.node(), node -> new TreeResult.Property(node.property(query.name())));
   }
 
+  @Override
+  public TreeResult count(TreeQuery.Count query) {
+    return ofTree(query.tree(), place -> new TreeReader(view, place).count(query));
+  }
+
+  @Override
+  public TreeResult getNode(TreeQuery.GetNode query) {
+    return ofNode(query.node(), NodeView::describe);
+  }
+
   private TreeResult ofTree(TreeId id, Function<TreeHandle, TreeResult> reply) {
     return TreeCatalog.locate(view, id).map(reply).orElseGet(TreeResult.NoSuchTree::new);
   }

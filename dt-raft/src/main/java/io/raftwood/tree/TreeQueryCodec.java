@@ -1,6 +1,7 @@
 package io.raftwood.tree;
 
 import static io.raftwood.tree.TreeFields.BOUND;
+import static io.raftwood.tree.TreeFields.BOUNDS;
 import static io.raftwood.tree.TreeFields.FORMAT;
 import static io.raftwood.tree.TreeFields.KEY;
 import static io.raftwood.tree.TreeFields.NODE;
@@ -12,13 +13,17 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Family;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeQuery;
+import io.raftwood.tree.model.TreeQuery.Count;
 import io.raftwood.tree.model.TreeQuery.Get;
 import io.raftwood.tree.model.TreeQuery.GetDownNodes;
 import io.raftwood.tree.model.TreeQuery.GetInfo;
 import io.raftwood.tree.model.TreeQuery.GetMetaProp;
+import io.raftwood.tree.model.TreeQuery.GetNode;
 import io.raftwood.tree.model.TreeQuery.GetRoot;
 import io.raftwood.tree.model.TreeQuery.GetUpNode;
 import io.raftwood.tree.model.TreeQuery.ListTrees;
@@ -31,6 +36,8 @@ import io.raftwood.tree.model.TreeQuery.Seek;
 public final class TreeQueryCodec {
   private static final int RANGE = 3;
   private static final int LIST = 5;
+  private static final int COUNT = 10;
+  private static final int GET_NODE = 11;
 
   private static final Layout<TreeQuery> LAYOUT =
       Variants.of(TreeQuery.class)
@@ -63,6 +70,15 @@ public final class TreeQueryCodec {
               f ->
                   new GetMetaProp(
                       f.field(GetMetaProp::node, NODE), f.field(GetMetaProp::name, PROPERTY_NAME)))
+          .add(
+              COUNT,
+              Count.class,
+              f ->
+                  new Count(
+                      f.field(Count::tree, TREE),
+                      f.field(Count::bounds, BOUNDS),
+                      f.count(Count::limit, 1, TreeLimits.COUNT_ENTRIES_MAX)))
+          .add(GET_NODE, GetNode.class, f -> new GetNode(f.field(GetNode::node, NODE)))
           .exhaustive()
           .inFormat(FORMAT);
 
@@ -80,7 +96,12 @@ public final class TreeQueryCodec {
 
   /** Whether {@code bytes} are a paged query, which may take milliseconds. Never throws. */
   public static boolean isLong(Bytes bytes) {
-    int tag = bytes.length() < 2 ? 0 : bytes.at(1);
-    return tag == RANGE || tag == LIST;
+    int tag = TreeFields.tagOf(bytes);
+    return tag == RANGE || tag == LIST || tag == COUNT || tag == GET_NODE;
+  }
+
+  /** The feature level that the query in {@code bytes} needs. */
+  static int level(Bytes bytes) {
+    return TreeFields.tagOf(bytes) >= COUNT ? Feature.TREE_RANGES.level() : FeatureLevel.FIRST;
   }
 }

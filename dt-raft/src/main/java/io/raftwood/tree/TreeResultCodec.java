@@ -18,11 +18,14 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.raft.Family;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.NodeRange;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeResult;
 import io.raftwood.tree.model.TreeResult.Absent;
 import io.raftwood.tree.model.TreeResult.CompareFailed;
+import io.raftwood.tree.model.TreeResult.Counted;
 import io.raftwood.tree.model.TreeResult.Created;
+import io.raftwood.tree.model.TreeResult.Crowded;
 import io.raftwood.tree.model.TreeResult.Deleted;
 import io.raftwood.tree.model.TreeResult.DownNodes;
 import io.raftwood.tree.model.TreeResult.Dropped;
@@ -34,11 +37,15 @@ import io.raftwood.tree.model.TreeResult.Loaded;
 import io.raftwood.tree.model.TreeResult.Neighbours;
 import io.raftwood.tree.model.TreeResult.NoSuchNode;
 import io.raftwood.tree.model.TreeResult.NoSuchTree;
+import io.raftwood.tree.model.TreeResult.Node;
 import io.raftwood.tree.model.TreeResult.Page;
 import io.raftwood.tree.model.TreeResult.Property;
 import io.raftwood.tree.model.TreeResult.PropertySet;
 import io.raftwood.tree.model.TreeResult.Purged;
+import io.raftwood.tree.model.TreeResult.RangeDeleted;
+import io.raftwood.tree.model.TreeResult.RangeTooLong;
 import io.raftwood.tree.model.TreeResult.Root;
+import io.raftwood.tree.model.TreeResult.Stored;
 import io.raftwood.tree.model.TreeResult.Trees;
 import io.raftwood.tree.model.TreeResult.UpNode;
 import io.raftwood.tree.model.TreeResult.ValueSet;
@@ -48,6 +55,13 @@ import io.raftwood.tree.model.TreeResult.ValueSet;
  * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  */
 public final class TreeResultCodec {
+  private static final Layout<NodeRange> NODE_RANGE =
+      f ->
+          new NodeRange(
+              f.field(NodeRange::node, NODE),
+              f.field(NodeRange::low, BOUND),
+              f.field(NodeRange::high, BOUND));
+
   private static final Layout<TreeResult> LAYOUT =
       Variants.of(TreeResult.class)
           .add(
@@ -109,8 +123,20 @@ public final class TreeResultCodec {
               f -> new DownNodes(f.list(DownNodes::nodes, NODE, TreeLimits.FANOUT_MAX)))
           .add(24, UpNode.class, f -> new UpNode(f.optional(UpNode::node, NODE)))
           .add(25, Property.class, f -> new Property(f.optional(Property::value, PROPERTY_VALUE)))
+          .add(26, Counted.class, TreeResultCodec::counted)
+          .add(27, Node.class, TreeResultCodec::node)
+          .add(
+              28,
+              Stored.class,
+              f -> new Stored(f.field(Stored::leaf, NODE), f.flag(Stored::existed)))
+          .add(29, RangeDeleted.class, TreeResultCodec::rangeDeleted)
+          .add(30, RangeTooLong.class, f -> new RangeTooLong())
+          .add(31, Crowded.class, f -> new Crowded())
           .exhaustive()
           .inFormat(FORMAT);
+
+  /** The encoded {@link Crowded}. */
+  public static final Bytes CROWDED = LAYOUT.encode(new Crowded());
 
   private TreeResultCodec() {}
 
@@ -127,5 +153,28 @@ public final class TreeResultCodec {
     long version = f.u64(Found::version);
     NodeId leaf = f.field(Found::leaf, NODE);
     return new Found(f.field(Found::value, VALUE), version, leaf);
+  }
+
+  private static Counted counted(Fields<Counted> f) {
+    return new Counted(
+        f.count(Counted::count, 0, TreeLimits.COUNT_ENTRIES_MAX),
+        f.flag(Counted::more),
+        f.field(Counted::last, BOUND));
+  }
+
+  private static Node node(Fields<Node> f) {
+    return new Node(
+        f.field(Node::range, NODE_RANGE),
+        f.u16(Node::entries),
+        f.list(Node::children, NODE_RANGE, TreeLimits.FANOUT_MAX),
+        f.list(Node::properties, ENTRY, TreeLimits.NODE_PROPERTIES_MAX),
+        f.flag(Node::more));
+  }
+
+  private static RangeDeleted rangeDeleted(Fields<RangeDeleted> f) {
+    return new RangeDeleted(
+        f.count(RangeDeleted::deleted, 0, TreeLimits.DELETE_ENTRIES_MAX),
+        f.flag(RangeDeleted::more),
+        f.varint(RangeDeleted::index, 0, Long.MAX_VALUE));
   }
 }

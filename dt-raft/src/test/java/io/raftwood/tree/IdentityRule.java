@@ -53,14 +53,17 @@ record IdentityRule(
     Set<Long> made = new TreeSet<>(now.nodes());
     made.removeAll(old.nodes());
     boolean inserts =
-        command instanceof TreeCommand.Insert || command instanceof TreeCommand.SetCas;
+        command instanceof TreeCommand.Insert
+            || command instanceof TreeCommand.SetCas
+            || command instanceof TreeCommand.Put;
     if (inserts) {
       demand(now.nodes().containsAll(old.nodes()), "an insert killed a node");
       int most = old.height() + (now.height() > old.height() ? 1 : 0);
       demand(made.size() <= most, "an insert made too many ids");
     } else if (!(command instanceof TreeCommand.Load)) {
       demand(made.isEmpty(), "ids were made");
-      boolean kills = command instanceof TreeCommand.Delete;
+      boolean kills =
+          command instanceof TreeCommand.Delete || command instanceof TreeCommand.DelRange;
       demand(kills || now.nodes().equals(old.nodes()), "ids were killed");
     }
   }

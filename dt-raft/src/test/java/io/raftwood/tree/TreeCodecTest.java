@@ -12,6 +12,8 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.NodeRange;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -40,6 +42,7 @@ class TreeCodecTest {
   private static final Optional<Bytes> OLD = Optional.of(Bytes.utf8("v0"));
   private static final Optional<Bytes> NONE = Optional.empty();
   private static final Optional<Fanout> CREATION = Optional.of(new Fanout(64, 32));
+  private static final TreeBounds BOUNDS = new TreeBounds(KEY, Bytes.EMPTY);
   private static final GoldenFile GOLDEN = GoldenFile.read("tree-1.hex");
 
   private final TreeValues values = new TreeValues(SEED);
@@ -60,6 +63,7 @@ class TreeCodecTest {
             .isEqualTo(
                 command instanceof TreeCommand.Drop
                     || command instanceof TreeCommand.Delete
+                    || command instanceof TreeCommand.DelRange
                     || command instanceof TreeCommand.Purge);
       }
       assertThat(TreeCommandCodec.removes(Bytes.EMPTY)).isFalse();
@@ -80,6 +84,8 @@ class TreeCodecTest {
       List<TreeEntry> two = List.of(new TreeEntry(KEY, VALUE), new TreeEntry(VALUE, Bytes.EMPTY));
       keeps("load", new TreeCommand.Load(TREE, two, CREATION));
       keeps("purge", new TreeCommand.Purge(2000));
+      keeps("put", new TreeCommand.Put(TREE, KEY, VALUE, CREATION));
+      keeps("delrange", new TreeCommand.DelRange(TREE, BOUNDS, 1000, true));
     }
 
     private void keeps(String name, TreeCommand command) {
@@ -91,7 +97,7 @@ class TreeCodecTest {
     void ofUnknownFormatTagOrNamespaceAreRefused() {
       Bytes drop = GOLDEN.get("drop");
       COMMANDS.refuses(Bytes.of(2).concat(drop.slice(1)));
-      for (int tag : new int[] {0, 9, 255}) {
+      for (int tag : new int[] {0, 11, 255}) {
         COMMANDS.refuses(Bytes.of(1, tag).concat(drop.slice(2)));
       }
       COMMANDS.refuses(Bytes.of(1, 2, 2).concat(drop.slice(3)));
@@ -144,6 +150,9 @@ class TreeCodecTest {
           new TreeCommand.Load(TREE, Collections.nCopies(4097, new TreeEntry(KEY, KEY)), no));
       TreeEntry half = new TreeEntry(KEY, zeros(TreeLimits.VALUE_BYTES_MAX));
       notWritten(new TreeCommand.Load(TREE, List.of(half, half), no));
+      notWritten(new TreeCommand.Put(TREE, Bytes.EMPTY, VALUE, no));
+      notWritten(new TreeCommand.DelRange(TREE, BOUNDS, 0, false));
+      notWritten(new TreeCommand.DelRange(TREE, BOUNDS, 1001, false));
       notWritten(new TreeCommand.Purge(0));
       notWritten(new TreeCommand.Purge(10_001));
     }
@@ -204,6 +213,8 @@ class TreeCodecTest {
       keeps("getdownnodes", new TreeQuery.GetDownNodes(NODE));
       keeps("getupnode", new TreeQuery.GetUpNode(NODE));
       keeps("getmetaprop", new TreeQuery.GetMetaProp(NODE, KEY));
+      keeps("count", new TreeQuery.Count(TREE, BOUNDS, 100_000));
+      keeps("node", new TreeQuery.GetNode(NODE));
     }
 
     private void keeps(String name, TreeQuery query) {
@@ -215,7 +226,7 @@ class TreeCodecTest {
     void ofUnknownFormatOrTagOrBeyondTheLimitsAreRefused() {
       QUERIES.refuses(Bytes.of(2, 4, 1, 1, 1));
       QUERIES.refuses(Bytes.of(1, 0, 1, 1, 1));
-      QUERIES.refuses(Bytes.of(1, 10, 1, 1, 1));
+      QUERIES.refuses(Bytes.of(1, 12, 1, 1, 1));
       QUERIES.refuses(Bytes.of(1, 1, 1, 1, 1, 0));
       QUERIES.refuses(Bytes.of(1, 5, 0, 0));
       for (TreeQuery query :
@@ -265,6 +276,15 @@ class TreeCodecTest {
       keeps("up-node-of-root", new TreeResult.UpNode(Optional.empty()));
       keeps("property", new TreeResult.Property(Optional.of(VALUE)));
       keeps("property-unset", new TreeResult.Property(Optional.empty()));
+      keeps("counted", new TreeResult.Counted(1000, true, KEY));
+      NodeRange range = new NodeRange(NODE, KEY, Bytes.EMPTY);
+      keeps(
+          "node-result",
+          new TreeResult.Node(range, 0, List.of(range), List.of(new TreeEntry(KEY, VALUE)), true));
+      keeps("stored", new TreeResult.Stored(NODE, true));
+      keeps("range-deleted", new TreeResult.RangeDeleted(1000, true, 300));
+      keeps("range-too-long", new TreeResult.RangeTooLong());
+      keeps("crowded", new TreeResult.Crowded());
     }
 
     private void keeps(String name, TreeResult result) {
@@ -275,7 +295,7 @@ class TreeCodecTest {
     @Test
     void ofUnknownFormatTagOrFlagAreRefused() {
       RESULTS.refuses(Bytes.of(2, 2));
-      for (int tag : new int[] {0, 14, 15, 26, 255}) {
+      for (int tag : new int[] {0, 14, 15, 32, 255}) {
         RESULTS.refuses(Bytes.of(1, tag));
       }
       RESULTS.refuses(Bytes.of(1, 5, 2));

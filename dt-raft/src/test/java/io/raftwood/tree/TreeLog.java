@@ -6,6 +6,7 @@ import io.raftwood.raft.Family;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -71,7 +72,12 @@ final class TreeLog {
         Arrays.setAll(
             entries, unused -> new TreeEntry(keys.get(random.nextInt(keys.size())), value));
         return new TreeCommand.Load(tree, List.of(entries), Optional.of(FOUR));
-      case 5, 6, 7, 8:
+      case 5:
+        TreeBounds bounds = new TreeBounds(key, keys.get(random.nextInt(keys.size())));
+        return new TreeCommand.DelRange(tree, bounds, 1 + random.nextInt(6), expected.isPresent());
+      case 9, 10:
+        return new TreeCommand.Put(tree, key, value, Optional.of(FOUR));
+      case 6, 7, 8:
         return new TreeCommand.Delete(tree, key, Optional.empty());
       default:
         return new TreeCommand.Insert(tree, key, value, Optional.of(FOUR));

@@ -100,6 +100,8 @@ class TreeMachinePropertyTest {
       records += load.entries().size();
     } else if (command instanceof TreeCommand.Purge purge) {
       records += purge.limit();
+    } else if (command instanceof TreeCommand.DelRange range) {
+      records += range.limit();
     }
     return Request.command(command, Family.TREE.id(), TreeCommandCodec.encode(command), records);
   }
@@ -108,6 +110,8 @@ class TreeMachinePropertyTest {
     long records = 1;
     if (query instanceof TreeQuery.Range page) {
       records += page.limit();
+    } else if (query instanceof TreeQuery.Count count) {
+      records += count.limit();
     } else if (query instanceof TreeQuery.ListTrees page) {
       records += page.limit();
     }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.slot.Slot;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -159,6 +160,55 @@ final class TreeModel
       }
     }
     return new TreeResult.Loaded(inserted, command.entries().size() - inserted);
+  }
+
+  @Override
+  public TreeResult put(TreeCommand.Put command) {
+    Optional<Tree> tree = find(command.tree(), command.creation());
+    return tree.isEmpty()
+        ? new TreeResult.NoSuchTree()
+        : new TreeResult.Stored(
+            SOME_LEAF, tree.get().entries.put(command.key(), held(command.value())) != null);
+  }
+
+  /** The caller gives each command the whole budget of an entry. */
+  @Override
+  public TreeResult delRange(TreeCommand.DelRange command) {
+    Tree tree = trees.get(command.tree());
+    if (tree == null) {
+      return new TreeResult.NoSuchTree();
+    }
+    List<Bytes> keys = keys(tree, command.bounds());
+    boolean more = keys.size() > command.limit();
+    if (more && command.whole()) {
+      return new TreeResult.RangeTooLong();
+    }
+    keys.stream().limit(command.limit()).forEach(tree.entries::remove);
+    return new TreeResult.RangeDeleted(Math.min(keys.size(), command.limit()), more, 0);
+  }
+
+  private static List<Bytes> keys(Tree tree, TreeBounds bounds) {
+    return tree.entries.tailMap(bounds.from(), false).keySet().stream()
+        .filter(key -> bounds.to().isEmpty() || key.compareTo(bounds.to()) <= 0)
+        .toList();
+  }
+
+  @Override
+  public Optional<TreeResult> count(TreeQuery.Count query) {
+    Tree tree = trees.get(query.tree());
+    if (tree == null) {
+      return Optional.of(new TreeResult.NoSuchTree());
+    }
+    List<Bytes> keys = keys(tree, query.bounds());
+    int count = Math.min(keys.size(), query.limit());
+    return Optional.of(
+        new TreeResult.Counted(
+            count, keys.size() > count, count == 0 ? Bytes.EMPTY : keys.get(count - 1)));
+  }
+
+  @Override
+  public Optional<TreeResult> getNode(TreeQuery.GetNode query) {
+    return Optional.empty();
   }
 
   /** What there is to purge is not the model's business. */

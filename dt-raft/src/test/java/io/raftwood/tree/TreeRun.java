@@ -3,6 +3,7 @@ package io.raftwood.tree;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -150,12 +151,23 @@ final class TreeRun {
       Arrays.setAll(entries, unused -> new TreeEntry(key(), value()));
       return new TreeCommand.Load(tree, List.of(entries), creation);
     }
+    return kind == 12 ? delRange(tree) : onKey(tree, creation);
+  }
+
+  private TreeCommand delRange(TreeId tree) {
+    return new TreeCommand.DelRange(
+        tree, new TreeBounds(point(), point()), 1 + random.nextInt(12), random.nextInt(4) == 0);
+  }
+
+  private TreeCommand onKey(TreeId tree, Optional<Fanout> creation) {
     Bytes key = key();
     if (random.nextInt(16) < deletesIn16) {
       Optional<Bytes> expected = random.nextInt(4) == 0 ? expected(tree, key) : Optional.empty();
       return new TreeCommand.Delete(tree, key, expected);
     }
-    return new TreeCommand.Insert(tree, key, value(), creation);
+    return random.nextInt(4) == 0
+        ? new TreeCommand.Put(tree, key, value(), creation)
+        : new TreeCommand.Insert(tree, key, value(), creation);
   }
 
   private TreeCommand setCas(TreeId tree, Optional<Fanout> creation) {
@@ -230,7 +242,7 @@ final class TreeRun {
 
   private TreeQuery query() {
     TreeId tree = tree();
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(9)) {
       case 0:
         return new TreeQuery.GetInfo(tree);
       case 1:
@@ -244,6 +256,8 @@ final class TreeRun {
       case 5:
         int limit = 1 + random.nextInt(12);
         return new TreeQuery.Range(tree, point(), point(), limit, random.nextBoolean());
+      case 6:
+        return new TreeQuery.Count(tree, new TreeBounds(point(), point()), 1 + random.nextInt(40));
       default:
         return new TreeQuery.Get(tree, key());
     }
@@ -259,6 +273,9 @@ final class TreeRun {
   private static TreeResult withoutStructure(TreeResult result) {
     if (result instanceof TreeResult.Inserted) {
       return new TreeResult.Inserted(TreeModel.SOME_LEAF);
+    }
+    if (result instanceof TreeResult.Stored stored) {
+      return new TreeResult.Stored(TreeModel.SOME_LEAF, stored.existed());
     }
     if (result instanceof TreeResult.Found found) {
       return new TreeResult.Found(found.value(), found.version(), TreeModel.SOME_LEAF);
@@ -281,6 +298,9 @@ final class TreeRun {
     demandEqual(command, structure.keySet(), model.trees.keySet());
     structure.forEach((id, tree) -> model.keepNodes(id, tree.nodes()));
     new IdentityRule(before, structure, dead, checkEvery == 1).check(command);
+    if (result instanceof TreeResult.Stored stored && command instanceof TreeCommand.Put put) {
+      demandEqual(command, stored.leaf(), structure.get(put.tree()).leafOf(put.key()));
+    }
     if (result instanceof TreeResult.Inserted inserted) {
       TreeCommand.Insert insert = (TreeCommand.Insert) command;
       demandEqual(command, inserted.leaf(), structure.get(insert.tree()).leafOf(insert.key()));

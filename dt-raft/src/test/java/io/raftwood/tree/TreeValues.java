@@ -3,6 +3,8 @@ package io.raftwood.tree;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.NodeRange;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -28,7 +30,7 @@ final class TreeValues {
   }
 
   TreeCommand command() {
-    switch (random.nextInt(8)) {
+    switch (random.nextInt(10)) {
       case 0:
         return new TreeCommand.Create(tree(), fanout());
       case 1:
@@ -43,13 +45,18 @@ final class TreeValues {
         return new TreeCommand.CasMetaProp(node(), bytes(1, 3), optional(), bytes(0, 300));
       case 6:
         return new TreeCommand.Load(tree(), list(1, this::entry), creation());
+      case 7:
+        return new TreeCommand.Put(tree(), bytes(1, 40), bytes(0, 300), creation());
+      case 8:
+        return new TreeCommand.DelRange(
+            tree(), bounds(), 1 + random.nextInt(1000), random.nextBoolean());
       default:
         return new TreeCommand.Purge(1 + random.nextInt(TreeLimits.PURGE_ROWS_MAX));
     }
   }
 
   TreeQuery query() {
-    switch (random.nextInt(9)) {
+    switch (random.nextInt(11)) {
       case 0:
         return new TreeQuery.Get(tree(), bytes(1, 40));
       case 1:
@@ -67,6 +74,10 @@ final class TreeValues {
         return new TreeQuery.GetDownNodes(node());
       case 7:
         return new TreeQuery.GetUpNode(node());
+      case 8:
+        return new TreeQuery.Count(tree(), bounds(), limit());
+      case 9:
+        return new TreeQuery.GetNode(node());
       default:
         return new TreeQuery.GetMetaProp(node(), bytes(1, 40));
     }
@@ -88,12 +99,18 @@ final class TreeValues {
         return new TreeResult.Loaded(random.nextInt(4097), random.nextInt(4097));
       case 4:
         return new TreeResult.Purged(random.nextInt(10_001), random.nextBoolean());
+      case 5:
+        return new TreeResult.Stored(node(), random.nextBoolean());
+      case 6:
+        return new TreeResult.RangeDeleted(random.nextInt(1001), random.nextBoolean(), number());
       default:
         List<TreeResult> bare =
             List.of(
                 new TreeResult.Dropped(),
                 new TreeResult.Dropped(300),
                 new TreeResult.KeyExists(),
+                new TreeResult.RangeTooLong(),
+                new TreeResult.Crowded(),
                 new TreeResult.ValueSet(),
                 new TreeResult.PropertySet(),
                 new TreeResult.NoSuchTree(),
@@ -105,7 +122,7 @@ final class TreeValues {
   }
 
   private TreeResult resultOfQuery() {
-    switch (random.nextInt(9)) {
+    switch (random.nextInt(11)) {
       case 0:
         return new TreeResult.Found(bytes(0, 300), random.nextLong(), node());
       case 1:
@@ -122,9 +139,26 @@ final class TreeValues {
         return new TreeResult.DownNodes(list(0, this::node));
       case 7:
         return new TreeResult.UpNode(random.nextBoolean() ? Optional.of(node()) : Optional.empty());
+      case 8:
+        return new TreeResult.Counted(random.nextInt(100_001), random.nextBoolean(), bytes(0, 40));
+      case 9:
+        return new TreeResult.Node(
+            range(),
+            random.nextInt(1025),
+            list(0, this::range),
+            list(0, this::entry),
+            random.nextBoolean());
       default:
         return new TreeResult.Property(optional());
     }
+  }
+
+  private TreeBounds bounds() {
+    return new TreeBounds(bytes(0, 40), bytes(0, 40));
+  }
+
+  private NodeRange range() {
+    return new NodeRange(node(), bytes(0, 40), bytes(0, 40));
   }
 
   private TreeId tree() {

@@ -164,6 +164,42 @@ public sealed interface TreeCommand {
     }
   }
 
+  /**
+   * Adds a key or replaces its value: {@link TreeResult.Stored} or {@link TreeResult.NoSuchTree}.
+   */
+  record Put(TreeId tree, Bytes key, Bytes value, Optional<Fanout> creation)
+      implements TreeCommand {
+    @Override
+    public int slot(int database) {
+      return tree.slot(database);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.put(this);
+    }
+  }
+
+  /**
+   * Removes the first entries of a range, as far as the budget of its log entry goes: {@link
+   * TreeResult.RangeDeleted} or {@link TreeResult.NoSuchTree}.
+   *
+   * @param limit the most entries to remove, 1..{@link TreeLimits#DELETE_ENTRIES_MAX}
+   * @param whole whether to remove nothing unless all can be; the result is then {@link
+   *     TreeResult.RangeTooLong} or {@link TreeResult.Crowded}
+   */
+  record DelRange(TreeId tree, TreeBounds bounds, int limit, boolean whole) implements TreeCommand {
+    @Override
+    public int slot(int database) {
+      return tree.slot(database);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.delRange(this);
+    }
+  }
+
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
     R create(Create command);
@@ -181,5 +217,9 @@ public sealed interface TreeCommand {
     R load(Load command);
 
     R purge(Purge command);
+
+    R put(Put command);
+
+    R delRange(DelRange command);
   }
 }

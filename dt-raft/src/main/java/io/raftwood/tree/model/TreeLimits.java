@@ -34,6 +34,24 @@ public final class TreeLimits {
   /** Most bytes of keys and values of one load: enough for one entry of the largest size. */
   public static final int LOAD_BYTES_MAX = 2 << 20;
 
+  /** Most entries that one command removes from a range. */
+  public static final int DELETE_ENTRIES_MAX = 1000;
+
+  /** Such a command ends once the keys and values that it removes reach this. */
+  public static final int DELETE_BYTES_MAX = 8 << 20;
+
+  /** Most entries that one query counts. */
+  public static final int COUNT_ENTRIES_MAX = 100_000;
+
+  /** A count ends once the keys and values that it has passed reach this: they are read. */
+  public static final int COUNT_BYTES_MAX = 64 << 20;
+
+  /** Most properties that the description of a node has. */
+  public static final int NODE_PROPERTIES_MAX = 1000;
+
+  /** The description has no further property once their names and values reach this. */
+  public static final int NODE_PROPERTIES_BYTES_MAX = 1 << 20;
+
   /** Smallest maximum of children or entries of a node. */
   public static final int FANOUT_MIN = 4;
 

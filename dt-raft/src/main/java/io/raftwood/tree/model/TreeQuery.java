@@ -147,6 +147,36 @@ public sealed interface TreeQuery {
     }
   }
 
+  /**
+   * Counts the first entries of a range: {@link TreeResult.Counted}.
+   *
+   * @param limit 1..{@link TreeLimits#COUNT_ENTRIES_MAX}
+   */
+  record Count(TreeId tree, TreeBounds bounds, int limit) implements TreeQuery {
+    @Override
+    public int slot(int database) {
+      return tree.slot(database);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.count(this);
+    }
+  }
+
+  /** A node's range, children and properties: {@link TreeResult.Node}. */
+  record GetNode(NodeId node) implements TreeQuery {
+    @Override
+    public int slot(int database) {
+      return node.slot();
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.getNode(this);
+    }
+  }
+
   /** One method for each query. */
   interface Handler<R> {
     R get(Get query);
@@ -166,5 +196,9 @@ public sealed interface TreeQuery {
     R getUpNode(GetUpNode query);
 
     R getMetaProp(GetMetaProp query);
+
+    R count(Count query);
+
+    R getNode(GetNode query);
   }
 }

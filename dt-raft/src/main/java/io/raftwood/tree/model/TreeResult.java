@@ -240,6 +240,82 @@ public sealed interface TreeResult {
     }
   }
 
+  /** The key has the value, in {@code leaf}; {@code existed} says whether it had one before. */
+  record Stored(NodeId leaf, boolean existed) implements TreeResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.stored(this);
+    }
+  }
+
+  /**
+   * The first {@code deleted} entries of a range are gone.
+   *
+   * @param more whether the range has further entries
+   * @param index of the log entry, as in {@link Dropped}
+   */
+  record RangeDeleted(int deleted, boolean more, long index) implements TreeResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.rangeDeleted(this);
+    }
+  }
+
+  /** The range has more than one command may remove; nothing changed. */
+  record RangeTooLong() implements TreeResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.rangeTooLong(this);
+    }
+  }
+
+  /** Earlier commands of the log entry have left too little of its budget; nothing changed. */
+  record Crowded() implements TreeResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.crowded(this);
+    }
+  }
+
+  /**
+   * The first {@code count} entries of a range were counted.
+   *
+   * @param more whether the range has further entries
+   * @param last the key of the last one counted; empty = none
+   */
+  record Counted(int count, boolean more, Bytes last) implements TreeResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.counted(this);
+    }
+  }
+
+  /**
+   * A tree node.
+   *
+   * @param entries of a leaf; 0 for an inner node
+   * @param children in key order; none for a leaf
+   * @param properties the first of the clients' properties, as names and values
+   * @param more whether it has further properties
+   */
+  record Node(
+      NodeRange range,
+      int entries,
+      List<NodeRange> children,
+      List<TreeEntry> properties,
+      boolean more)
+      implements TreeResult {
+    public Node {
+      children = List.copyOf(children);
+      properties = List.copyOf(properties);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.node(this);
+    }
+  }
+
   /** One method for each result: a new result does not compile until everyone handles it. */
   interface Handler<R> {
     R created(Created result);
@@ -285,5 +361,17 @@ public sealed interface TreeResult {
     R upNode(UpNode result);
 
     R property(Property result);
+
+    R stored(Stored result);
+
+    R rangeDeleted(RangeDeleted result);
+
+    R rangeTooLong(RangeTooLong result);
+
+    R crowded(Crowded result);
+
+    R counted(Counted result);
+
+    R node(Node result);
   }
 }

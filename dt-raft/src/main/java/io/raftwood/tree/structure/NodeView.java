@@ -4,6 +4,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.NodeRange;
+import io.raftwood.tree.model.TreeResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -46,6 +49,22 @@ public final class NodeView {
           .toList();
     }
     return List.of();
+  }
+
+  /** The node's range, the ranges of its children, and its first properties. */
+  public TreeResult.Node describe() {
+    NodeRange range = new NodeRange(id, row.low(), place().high.orElse(Bytes.EMPTY));
+    List<NodeRange> children = new ArrayList<>();
+    if (row instanceof InnerRow inner) {
+      for (int i = 0; i < inner.count(); i++) {
+        Descent.Step step = new Descent.Step(id.node(), inner, i);
+        NodeId child = new NodeId(id.tree(), step.child());
+        children.add(new NodeRange(child, inner.separator(i), step.high().orElse(range.high())));
+      }
+    }
+    TreeResult.Page properties = NodeProperties.first(reader.view(), id);
+    int entries = children.isEmpty() ? row.count() : 0;
+    return new TreeResult.Node(range, entries, children, properties.entries(), properties.more());
   }
 
   /** The parent; absent for the root. */

@@ -60,6 +60,11 @@ public final class OrderedTree {
     return path.leaf();
   }
 
+  /** The leaf whose range holds {@code key}. */
+  public NodeId leafOf(Bytes key) {
+    return new NodeId(tree, nodes.reader().descend(key).leaf());
+  }
+
   /** Gives a key that has the value {@code old} another one. */
   public void replace(Bytes key, Bytes old, EntryRow entry) {
     addedBytes += entry.value().length() - old.length();

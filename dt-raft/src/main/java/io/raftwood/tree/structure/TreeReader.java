@@ -1,11 +1,13 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Neighbours;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeQuery;
@@ -62,6 +64,26 @@ public record TreeReader(StorageView view, TreeHandle place) {
     }
   }
 
+  /** Counts a part of a range, bounded in entries and in bytes. */
+  public TreeResult.Counted count(TreeQuery.Count query) {
+    int count = 0;
+    long bytes = 0;
+    Bytes last = Bytes.EMPTY;
+    try (StorageCursor cursor = view.scan(TreeRowKeys.entries(place.tree(), query.bounds()))) {
+      long memory = MemoryMeter.mark();
+      while (cursor.next()) {
+        if (count == query.limit() || bytes >= TreeLimits.COUNT_BYTES_MAX) {
+          return new TreeResult.Counted(count, true, last);
+        }
+        count++;
+        last = TreeRowKeys.keyOf(cursor.key());
+        bytes += last.length() + cursor.value().length();
+        MemoryMeter.reset(memory);
+      }
+    }
+    return new TreeResult.Counted(count, false, last);
+  }
+
   private StorageCursor walk(TreeQuery.Range query) {
     KeyRange all = TreeRowKeys.entries(place.tree());
     Bytes from = query.from();
@@ -71,9 +93,6 @@ public record TreeReader(StorageView view, TreeHandle place) {
           from.isEmpty() ? all.to() : Optional.of(TreeRowKeys.entry(place.tree(), from));
       return view.scanBackward(new KeyRange(TreeRowKeys.entry(place.tree(), to), end));
     }
-    Bytes start = from.isEmpty() ? all.from() : TreeRowKeys.behindEntry(place.tree(), from);
-    Optional<Bytes> end =
-        to.isEmpty() ? all.to() : Optional.of(TreeRowKeys.behindEntry(place.tree(), to));
-    return view.scan(new KeyRange(start, end));
+    return view.scan(TreeRowKeys.entries(place.tree(), new TreeBounds(from, to)));
   }
 }

@@ -6,8 +6,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeNumber;
+import java.util.Optional;
 
 /**
  * The row keys of trees. Pure functions. Every key but a name's determines its slot, through the
@@ -71,6 +73,14 @@ final class TreeRowKeys {
   /** All entries of a tree, in key order. */
   static KeyRange entries(long tree) {
     return KeyRange.prefix(entry(tree, Bytes.EMPTY));
+  }
+
+  /** The entries of a tree within the {@code bounds} of a walk upwards. */
+  static KeyRange entries(long tree, TreeBounds bounds) {
+    KeyRange all = entries(tree);
+    return new KeyRange(
+        bounds.from().isEmpty() ? all.from() : behindEntry(tree, bounds.from()),
+        bounds.to().isEmpty() ? all.to() : Optional.of(behindEntry(tree, bounds.to())));
   }
 
   /** The entries of a tree from {@code key} (inclusive) upwards. */

@@ -116,6 +116,8 @@ public enum Feature {
   PRIVATE_MESSAGES(10),
   /** The meta group remembers the names of removed users. */
   REMOVED_USERS(10),
+  /** Trees have upserts, range deletions, counts and descriptions of nodes. */
+  TREE_RANGES(10),
   /** Nodes tell each other whether they keep history, before a change that would end it. */
   HISTORY_GUARD(10),
 

@@ -1,5 +1,6 @@
 package io.raftwood.server.http;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.user.Role;
@@ -23,10 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The audit log's lines for each way to drop a tree, and for the flush of a whole database. */
+/** The audit log's lines for each way to drop a tree or a range, and to flush a database. */
 class RemovalAuditTest {
   private static final String DROP = "action=dt/drop database=3 tree=t outcome=";
   private static final String FLUSH = "action=flush databases=3 command=/db/3/flush outcome=";
@@ -130,6 +132,26 @@ class RemovalAuditTest {
     assertThat(logged("/dt/drop", "tree_id=a+b%3D%0Ac"))
         .containsExactly(
             "action=dt/drop database=3 tree=a%20b%3D%0Ac outcome=no-such-tree user=shop");
+  }
+
+  @Test
+  void aRangeDeletionHasOneLineWithoutItsKeys() throws IOException {
+    serveAt(FeatureLevel.NEWEST);
+    String line = "action=dt/delrange database=3 tree=t outcome=";
+    create("shop+3");
+    String entries = IntStream.range(0, 2500).mapToObj("k%d\tv\n"::formatted).collect(joining());
+    post("shop+3", "/dt/load?tree_id=t", entries);
+    String inTransaction = "{\"then\":\"dt/delrange\",\"tree_id\":\"t\",\"prefix\":\"k\"}\n";
+    assertThat(logged("/txn", inTransaction)).containsExactly(line + "too-long user=shop");
+    String end = create("shop+3");
+    assertThat(logged("/dt/delrange", "tree_id=t&prefix=k", KEY)).containsExactly(line + end);
+    assertThat(logged("/dt/delrange", "tree_id=t&prefix=k", KEY)).containsExactly(line + end);
+    end = create("shop+3");
+    assertThat(logged("/txn", inTransaction)).containsExactly(line + end);
+    assertThat(logged("/txn", "{\"if\":\"exist\",\"key\":\"absent\"}\n" + inTransaction)).isEmpty();
+    post("reader", "/dt/delrange", "tree_id=t&all=true");
+    assertThat(lines.take())
+        .containsExactly("action=denied command=dt/delrange outcome=forbidden user=reader");
   }
 
   @Test

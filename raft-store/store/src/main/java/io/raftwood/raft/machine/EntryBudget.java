@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.WorkAccount;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * The budget that the commands of one log entry share for writing data that they do not carry: a
@@ -162,6 +163,16 @@ public final class EntryBudget {
   /** Whether nothing was written yet. */
   public boolean isWhole() {
     return left == BYTES_MAX;
+  }
+
+  /**
+   * Marks the start of commands that take effect all or none. If one of them is then crowded, the
+   * result says whether earlier commands had used of what ran out, so that a resend may succeed.
+   */
+  public BooleanSupplier usedByOthers() {
+    boolean written = !isWhole() || !isLeft();
+    boolean removed = removedRowsLeft < REMOVED_ROWS_MAX || removedBytesLeft < REMOVED_BYTES_MAX;
+    return () -> isLeft() ? removed : written;
   }
 
   /** Whether a command may write; the last one may take more than there is. */

@@ -47,7 +47,8 @@ public final class BatchHandler {
   /**
    * Calls whose duration grows with their page: they have their own threads and are not batched.
    */
-  private static final Set<String> TAKE_LONG = Set.of("dt/load", "dt/range", "dt/list");
+  private static final Set<String> TAKE_LONG =
+      Set.of("dt/load", "dt/range", "dt/count", "dt/list", "dt/node");
 
   private final Map<String, Route> calls;
   private final Supplier<Bundle> bundles;

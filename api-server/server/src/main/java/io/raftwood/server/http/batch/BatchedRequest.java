@@ -31,25 +31,37 @@ final class BatchedRequest implements ApiExchange {
   private final Bundle bundle;
   private final UnaryOperator<Reply> kept;
   private final Runnable responded;
+  private final boolean atomic;
   private final AtomicReference<Reply> reply = new AtomicReference<>();
   private volatile Optional<AuditedRemoval> removal = Optional.empty();
 
   /**
-   * A call within {@code batch}.
+   * A call within {@code batch}, whose calls take effect all or none.
    *
    * @param responded runs once when there is a {@link #reply}
    */
   BatchedRequest(ApiExchange batch, BatchLine line, Bundle bundle, Runnable responded) {
-    this(batch, line, bundle, UnaryOperator.identity(), responded);
+    this(batch, line, bundle, UnaryOperator.identity(), responded, true);
   }
 
-  /** A call whose response passes through {@code kept}, which may replace it, on arrival. */
+  /** An independent call, whose response passes through {@code kept}, which may replace it. */
   BatchedRequest(
       ApiExchange batch,
       BatchLine line,
       Bundle bundle,
       UnaryOperator<Reply> kept,
       Runnable responded) {
+    this(batch, line, bundle, kept, responded, false);
+  }
+
+  private BatchedRequest(
+      ApiExchange batch,
+      BatchLine line,
+      Bundle bundle,
+      UnaryOperator<Reply> kept,
+      Runnable responded,
+      boolean atomic) {
+    this.atomic = atomic;
     this.kept = kept;
     this.batch = batch;
     this.line = line;
@@ -129,6 +141,11 @@ final class BatchedRequest implements ApiExchange {
   @Override
   public Optional<Bundle> bundle() {
     return Optional.of(bundle);
+  }
+
+  @Override
+  public boolean isAtomic() {
+    return atomic;
   }
 
   @Override

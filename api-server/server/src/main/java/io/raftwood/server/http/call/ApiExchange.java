@@ -82,6 +82,11 @@ public interface ApiExchange {
   /** The bundle that carries this call's commands and queries; empty if they are sent alone. */
   Optional<Bundle> bundle();
 
+  /** Whether this is a line of a transaction or an atomic batch, and so must not stop halfway. */
+  default boolean isAtomic() {
+    return false;
+  }
+
   /**
    * Whether the caller may use what needs {@code access}: {@link
    * io.raftwood.server.client.Outcome#OK}, or the refusal.

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A form: {@code name=value} pairs separated by {@code &}, both percent-encoded UTF-8 with {@code
@@ -37,9 +39,22 @@ final class TreeForm {
           "prop_name",
           "from",
           "to",
+          "prefix",
+          "all",
           "limit",
           "reverse",
           "consistency");
+
+  /** What guards or expires a record. A tree has none of these, and must not seem to. */
+  private static final Map<String, String> NOT_FOR_WRITES =
+      Map.of(
+          "ver", "use old_value",
+          "rev", "use old_value",
+          "ttl", "trees have no expiry",
+          "expires-in", "trees have no expiry");
+
+  /** The names that can be echoed in a header. */
+  private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]{1,32}");
 
   /** The values, decoded on demand; empty if the percent-encoding is broken. */
   private final Map<String, Supplier<Optional<Bytes>>> values = new HashMap<>();
@@ -91,6 +106,7 @@ final class TreeForm {
   static TreeForm ofWrite(ApiExchange call) {
     TreeForm form = of(call);
     form.ignored.addAll(call.query().names());
+    form.refuseRecordOptions();
     if (call.header(IdempotencyKey.HEADER).isEmpty()) {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(form.ignored);
     }
@@ -103,8 +119,12 @@ final class TreeForm {
       nameEnd++;
     }
     int valueStart = Math.min(nameEnd + 1, end);
-    decoded(text.substring(start, nameEnd))
-        .ifPresent(name -> add(name.toUtf8(), () -> decoded(text.substring(valueStart, end))));
+    String name = text.substring(start, nameEnd);
+    if (end > start) {
+      add(
+          decoded(name).map(Bytes::toUtf8).orElse(name),
+          () -> decoded(text.substring(valueStart, end)));
+    }
   }
 
   private void add(String name, Supplier<Optional<Bytes>> value) {
@@ -113,6 +133,48 @@ final class TreeForm {
     } else if (values.put(name, value) != null) {
       repeated.add(name);
     }
+  }
+
+  /** Refuses a write that asks for a version or an expiry. */
+  void refuseRecordOptions() {
+    for (String name : ignored) {
+      if (NOT_FOR_WRITES.containsKey(name)) {
+        throw unread(name + ", " + NOT_FOR_WRITES.get(name));
+      }
+    }
+  }
+
+  /** Refuses {@code name}, which no call reads, in favour of {@code meant}. */
+  void refuse(String name, String meant) {
+    if (ignored.contains(name)) {
+      throw unread(name + ", use " + meant);
+    }
+  }
+
+  /** Refuses every name but {@code read}: a misspelled bound, for one, would widen a range. */
+  void refuseAllBut(String... read) {
+    Set<String> others = new TreeSet<>(values.keySet());
+    others.removeAll(Set.of(read));
+    others.removeAll(DatabaseParameter.NAMES);
+    others.remove("consistency");
+    others.addAll(ignored);
+    if (!others.isEmpty()) {
+      String name = others.iterator().next();
+      throw unread(PLAIN_NAME.matcher(name).matches() ? name : "one of its parameters");
+    }
+  }
+
+  private static RequestRefusedException unread(String what) {
+    return new RequestRefusedException(Outcome.MISSPELLED_GUARD, what);
+  }
+
+  /** Whether {@code name} is {@code true}; it may also be {@code false} or absent. */
+  boolean flag(String name) {
+    return switch (find(name, Integer.MAX_VALUE).map(Bytes::toUtf8).orElse("false")) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
+    };
   }
 
   /** The value of {@code name}, 0..{@code bytesMax} bytes; empty when absent. */

@@ -2,10 +2,7 @@ package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Futures;
-import io.raftwood.raft.ClientKey;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
-import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.server.client.LongReads;
@@ -23,7 +20,6 @@ import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeResult;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -31,9 +27,6 @@ import java.util.concurrent.CompletableFuture;
  * first is applied; then one command follows the other. Runs on {@link LongReads}.
  */
 public final class TreeLoadHandler {
-  /** The limit of an idempotency key, less the separator and command number that are appended. */
-  private static final int KEY_BYTES_MAX = Command.IDEMPOTENCY_KEY_BYTES_MAX - 8;
-
   private final TreeRequests requests;
 
   public TreeLoadHandler(TreeRequests requests) {
@@ -45,45 +38,36 @@ public final class TreeLoadHandler {
   }
 
   private void load(ApiExchange call) {
-    TreeId tree = TreeRequests.tree(TreeForm.of(call.query().toString()));
+    TreeForm form = TreeForm.of(call.query().toString());
+    form.refuseRecordOptions();
+    TreeId tree = TreeRequests.tree(form);
     call.uses(Subject.Kind.TREE, tree.name());
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
-    Optional<ClientKey> idempotencyKey = idempotencyKey(call);
+    if (call.header(IdempotencyKey.HEADER).isEmpty()) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
+    }
+    CommandSeries series = new CommandSeries(call, requests.longReads().executor());
     Bytes body = call.body();
     call.respondFrom(
         requests.longReads(),
         () -> {
           LoadLines.check(body);
-          return new Load(tree, new LoadLines(body), call, idempotencyKey).next(0, 0);
+          return new Load(tree, new LoadLines(body), series).next(0, 0);
         });
-  }
-
-  /** The load's idempotency key. Its limit is lower, as each command appends its number. */
-  private static Optional<ClientKey> idempotencyKey(ApiExchange call) {
-    Optional<ClientKey> key = IdempotencyKey.given(call);
-    if (key.isEmpty()) {
-      Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
-    } else if (call.header(IdempotencyKey.HEADER).orElseThrow().length() > KEY_BYTES_MAX) {
-      throw new RequestRefusedException(Outcome.TOO_LONG, "Idempotency-Key");
-    }
-    return key;
   }
 
   /** One load in flight; its commands run one after another. */
   private final class Load {
     private final TreeId tree;
     private final LoadLines lines;
-    private final ApiExchange call;
-    private final Optional<ClientKey> idempotencyKey;
-    private int commands;
+    private final CommandSeries series;
 
-    Load(TreeId tree, LoadLines lines, ApiExchange call, Optional<ClientKey> idempotencyKey) {
+    Load(TreeId tree, LoadLines lines, CommandSeries series) {
       this.tree = tree;
       this.lines = lines;
-      this.call = call;
-      this.idempotencyKey = idempotencyKey;
+      this.series = series;
     }
 
     /** Executes the next command; the arguments are the counts so far. */
@@ -97,18 +81,9 @@ public final class TreeLoadHandler {
       TreeCommand command = new TreeCommand.Load(tree, entries, requests.settings().creation());
       return requests
           .store()
-          .execute(command, nextOptions())
+          .execute(command, series.next())
           .exceptionallyCompose(failure -> failed(failure, inserted + existing))
           .thenCompose(done -> after(done, inserted, existing));
-    }
-
-    /** A header cannot contain the NUL separator, so derived keys never collide with a client's. */
-    private RequestOptions nextOptions() {
-      Bytes number = Bytes.of(0).concat(Bytes.utf8(Integer.toString(commands++)));
-      return TreeRequests.write(
-          call,
-          requests.longReads().executor(),
-          idempotencyKey.map(key -> key.ofPart(name -> name.concat(number)).encode()));
     }
 
     private CompletableFuture<Reply> after(

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The calls of DT on tree nodes: {@code getroot getdownnodes getupnode getmetaprop casmetaprop}.
- * Runs on I/O threads.
+ * The calls of DT on tree nodes: {@code getroot getdownnodes getupnode getmetaprop casmetaprop},
+ * and the extension {@code node}. Runs on I/O threads.
  */
 public final class TreeNodeHandler {
   private final TreeRequests requests;
@@ -34,6 +34,7 @@ public final class TreeNodeHandler {
             call -> read(call, TreeQuery.GetDownNodes::new)),
         requests.route(
             "getupnode", OutcomeGroup.TREE_READ, call -> read(call, TreeQuery.GetUpNode::new)),
+        requests.route("node", OutcomeGroup.TREE_READ, this::node),
         requests.route("getmetaprop", OutcomeGroup.TREE_READ, this::getMetaProp),
         requests.route("casmetaprop", OutcomeGroup.TREE, this::casMetaProp));
   }
@@ -47,6 +48,14 @@ public final class TreeNodeHandler {
     TreeForm form = TreeForm.of(call);
     TreeRequests.withNode(
         call, TreeRequests.node(form), node -> requests.read(call, form, query.apply(node)));
+  }
+
+  private void node(ApiExchange call) {
+    TreeForm form = TreeForm.of(call);
+    TreeRequests.withNode(
+        call,
+        TreeRequests.node(form),
+        node -> requests.readLong(call, form, new TreeQuery.GetNode(node)));
   }
 
   private void getMetaProp(ApiExchange call) {

@@ -5,6 +5,7 @@ import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.TreeEnvelope;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.NodeRange;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeResult;
@@ -58,6 +59,27 @@ final class TreeReplies implements TreeResult.Handler<Reply> {
     counts.put("inserted", result.inserted());
     counts.put("existing", result.existing());
     return TreeEnvelope.success(counts).reply();
+  }
+
+  @Override
+  public Reply stored(TreeResult.Stored result) {
+    return TreeEnvelope.success(result.leaf().toString()).with(EXISTED, result.existed()).reply();
+  }
+
+  @Override
+  public Reply rangeDeleted(TreeResult.RangeDeleted result) {
+    return TreeEnvelope.success(result.deleted()).with(MORE, result.more()).reply();
+  }
+
+  @Override
+  public Reply rangeTooLong(TreeResult.RangeTooLong result) {
+    return Reply.of(Outcome.TOO_LONG, "range");
+  }
+
+  /** The earlier lines of its own request have used the budget, or it would have been resent. */
+  @Override
+  public Reply crowded(TreeResult.Crowded result) {
+    return Reply.of(Outcome.TOO_LONG, "range");
   }
 
   @Override
@@ -146,5 +168,40 @@ final class TreeReplies implements TreeResult.Handler<Reply> {
   @Override
   public Reply property(TreeResult.Property result) {
     return TreeEnvelope.success(result.value().map(Bytes::toUtf8).orElse(null)).reply();
+  }
+
+  @Override
+  public Reply counted(TreeResult.Counted result) {
+    return TreeEnvelope.success(result.count())
+        .with(MORE, result.more())
+        .with("last", keyOrNull(result.last()))
+        .reply();
+  }
+
+  @Override
+  public Reply node(TreeResult.Node result) {
+    Map<String, Object> node = range(result.range());
+    node.put("leaf", result.children().isEmpty());
+    if (result.children().isEmpty()) {
+      node.put("entries", result.entries());
+    }
+    node.put("children", result.children().stream().map(TreeReplies::range).toList());
+    Map<String, String> properties = new LinkedHashMap<>();
+    result.properties().forEach(one -> properties.put(one.key().toUtf8(), one.value().toUtf8()));
+    node.put("properties", properties);
+    node.put(MORE, result.more());
+    return TreeEnvelope.success(node).reply();
+  }
+
+  private static Map<String, Object> range(NodeRange range) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("id", range.node().toString());
+    fields.put("from", keyOrNull(range.low()));
+    fields.put("to", keyOrNull(range.high()));
+    return fields;
+  }
+
+  private static String keyOrNull(Bytes key) {
+    return key.isEmpty() ? null : key.toUtf8();
   }
 }

@@ -20,6 +20,7 @@ import io.raftwood.server.http.call.RequestParameters;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.tree.TreeStore;
 import io.raftwood.tree.model.NodeId;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeLimits;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Parameter parsing and execution for all tree endpoints. Runs on I/O threads. Methods that read a
@@ -95,8 +97,13 @@ public final class TreeRequests {
     return form.requireSome("key", TreeLimits.KEY_BYTES_MAX);
   }
 
-  /** {@code key}, {@code from} or {@code to}: a key or, empty, an end of the order. */
-  static Bytes point(TreeForm form, String name) {
+  /** {@code from}, {@code to} and {@code prefix}, for a walk upwards or in {@code reverse}. */
+  static TreeBounds bounds(TreeForm form, boolean reverse) {
+    return new TreeBounds(point(form, "from"), point(form, "to"))
+        .within(point(form, "prefix"), reverse);
+  }
+
+  private static Bytes point(TreeForm form, String name) {
     return form.find(name, TreeLimits.KEY_BYTES_MAX).orElse(Bytes.EMPTY);
   }
 
@@ -203,10 +210,7 @@ public final class TreeRequests {
 
   /** Like {@link #write} for a drop, which has a line in the audit log. */
   void drop(ApiExchange call, TreeId tree) {
-    int database = call.database();
-    AuditedRemoval removal =
-        call.audit(
-            call.operation(), " database=" + database + AuditEvent.field("tree", tree.name()));
+    LongConsumer appliedAt = audit(call, tree);
     RequestOptions options = write(call, call.executor(), IdempotencyKey.of(call));
     // A transaction does not tell its lines whether it has a key.
     boolean mayBeRetry = options.idempotencyKey().isPresent() || call.bundle().isPresent();
@@ -215,13 +219,24 @@ public final class TreeRequests {
         done -> {
           if (done.value() instanceof TreeResult.Dropped(long index)) {
             // A result from below level 10 has no index. A retry's own entry is a later one.
-            long known = index > 0 || mayBeRetry ? index : done.appliedIndex();
-            groups
-                .groupOf(rule -> rule.placement(tree.slot(database)))
-                .ifPresent(group -> removal.appliedAt(group.name(), known));
+            appliedAt.accept(index > 0 || mayBeRetry ? index : done.appliedIndex());
           }
           return reply(done);
         });
+  }
+
+  /**
+   * Gives a removal in {@code tree} its line in the audit log; returns what takes its log index.
+   */
+  LongConsumer audit(ApiExchange call, TreeId tree) {
+    int database = call.database();
+    AuditedRemoval removal =
+        call.audit(
+            call.operation(), " database=" + database + AuditEvent.field("tree", tree.name()));
+    return index ->
+        groups
+            .groupOf(rule -> rule.placement(tree.slot(database)))
+            .ifPresent(group -> removal.appliedAt(group.name(), index));
   }
 
   /** Options of a command. */
