@@ -98,10 +98,33 @@ abstract class EntryCommands extends CommandGroup {
               + " already exists and keeps its value; '"
               + entry.target().reading()
               + "' shows it, '"
-              + entry.target().command("raftwood tree cas")
+              + entry.target().command("raftwood tree put")
               + "' changes it");
     }
     return session.one(Cell.word("node", leaf), entry.cell());
+  }
+
+  @Command(
+      name = "put",
+      mixinStandardHelpOptions = true,
+      description = "Adds KEY or replaces its value, and prints the id of the leaf that holds it.")
+  int put(
+      @Mixin WriteOptions options,
+      @Parameters(paramLabel = TREE) String tree,
+      @Parameters(paramLabel = KEY) String key,
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    Entry entry = Entry.of(options, tree, key);
+    ApiRequest request =
+        write("put", entry, options)
+            .withField("value", source.value(value, options, streams.in(), VALUE_MAX));
+    TreeSession session = session(options);
+    JSONObject stored = session.send(request);
+    return session.one(
+        Cell.word("node", stored.getString("data")),
+        entry.cell(),
+        Cell.of("existed", stored.getBooleanValue("existed")));
   }
 
   @Command(

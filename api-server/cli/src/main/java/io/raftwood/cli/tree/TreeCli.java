@@ -4,15 +4,16 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.ReadOptions;
 import io.raftwood.cli.client.WriteOptions;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.LimitOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,9 +34,11 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  raftwood tree create fruit                 prints the id of the root",
       "  raftwood tree insert fruit apple red       prints the id of the leaf that holds it",
+      "  raftwood tree put fruit apple green        also if the key exists",
       "  raftwood tree cas fruit apple eaten --old red",
       "  raftwood tree seek fruit banana            the keys before and after it",
       "  raftwood tree range fruit --from a --to m  keys above a, up to m, with values",
+      "  raftwood tree delete-range log --prefix 2025-",
       "  raftwood tree load words --create --plain /usr/share/dict/words",
       "  raftwood tree range words --encoded >words.tsv && raftwood tree load copy words.tsv",
       "  raftwood tree show words                   the root and its children, with ranges",
@@ -162,16 +165,7 @@ public final class TreeCli extends EntryCommands {
   int range(
       @Mixin ReadOptions options,
       @Mixin LimitOption limit,
-      @Option(
-              names = "--from",
-              paramLabel = KEY,
-              description = "Start after this key, exclusive (default: at the first key).")
-          Optional<String> from,
-      @Option(
-              names = "--to",
-              paramLabel = KEY,
-              description = "Stop at this key, inclusive (default: the last key).")
-          Optional<String> to,
+      @Mixin RangeOptions range,
       @Option(
               names = "--reverse",
               description = "Descending order: --from is then above --to, and still exclusive.")
@@ -187,12 +181,88 @@ public final class TreeCli extends EntryCommands {
             .formRequest("/dt/range", TreeTarget.tree(name))
             .withField(TREE_ID, name)
             .withField("reverse", Boolean.toString(reverse));
-    if (to.isPresent()) {
-      request = request.withField("to", options.bytes("--to", to.get()));
-    }
-    Bytes start = from.isPresent() ? options.bytes("--from", from.get()) : Bytes.EMPTY;
-    new TreeRangeScan(session(options), request, encoded).run(start, limit.most());
+    new TreeRangeScan(
+            session(options),
+            range.after(Bytes.EMPTY, request, options),
+            range.prefix(options),
+            encoded)
+        .run(range.from(options), limit.most());
     return ExitCode.OK;
+  }
+
+  @Command(
+      name = "count",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Prints the number of keys in a range.",
+        "Each part of up to 100,000 keys is a consistent snapshot; the whole count may not be."
+      })
+  int count(
+      @Mixin ReadOptions options,
+      @Mixin RangeOptions range,
+      @Parameters(paramLabel = TREE) String tree) {
+    Bytes name = options.text(TREE, tree);
+    ApiRequest request =
+        options.formRequest("/dt/count", TreeTarget.tree(name)).withField(TREE_ID, name);
+    TreeSession session = session(options);
+    JSONObject part = session.send(range.after(range.from(options), request, options));
+    long count = part.getLongValue("data");
+    while (part.getBooleanValue("more")) {
+      part = session.send(range.after(Bytes.utf8(part.getString("last")), request, options));
+      count += part.getLongValue("data");
+    }
+    return session.one(Cell.of("count", count));
+  }
+
+  @Command(
+      name = "delete-range",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Permanently deletes the keys in a range of any size, and prints their number.",
+        "It is not atomic. If it is interrupted, run it again to delete the rest."
+      },
+      footer = {
+        "",
+        "  raftwood tree delete-range events --prefix 2025-",
+        "  raftwood tree delete-range events --to 2026-03-31T24"
+      })
+  int deleteRange(
+      @Mixin DataFlags options,
+      @Mixin RangeOptions range,
+      @Option(names = "--all", description = "Delete all keys, but keep the tree.") boolean all,
+      @Parameters(paramLabel = TREE) String tree) {
+    if (range.isGiven() == all) {
+      throw CommandFailedException.usage("give either --all, or some of --prefix, --from and --to");
+    }
+    Bytes name = options.text(TREE, tree);
+    TreeSession session = session(options);
+    long deleted = 0;
+    for (boolean more = true; more; ) {
+      ApiRequest request =
+          ApiRequest.write("/dt/delrange", TreeTarget.tree(name), WriteOptions.randomKey())
+              .withField(TREE_ID, name)
+              .withField("all", Boolean.toString(all));
+      JSONObject part =
+          deletePart(session, range.after(range.from(options), request, options), deleted);
+      deleted += part.getLongValue("data");
+      more = part.getBooleanValue("more");
+    }
+    return session.one(Cell.of("deleted", deleted));
+  }
+
+  /** Replaces the advice for a single request, which is to retry with its idempotency key. */
+  private static JSONObject deletePart(TreeSession session, ApiRequest request, long deleted) {
+    try {
+      return session.send(request);
+    } catch (CommandFailedException e) {
+      if (deleted == 0 && e.exitCode() != ExitCode.UNKNOWN) {
+        throw e;
+      }
+      throw CommandFailedException.advised(
+          e.exitCode(),
+          e.reason(),
+          "at least " + deleted + " keys are deleted; run the command again to delete the rest");
+    }
   }
 
   private static ApiRequest write(String call, Bytes tree, WriteOptions options) {

@@ -5,6 +5,8 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.PercentEncoder;
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 
@@ -14,9 +16,10 @@ import java.util.List;
  *
  * @param session sends and prints
  * @param request for the pages, without {@code from} and {@code limit}
+ * @param prefix the one in {@code request}, or empty
  * @param encoded whether entries are printed as a load takes them
  */
-record TreeRangeScan(TreeSession session, ApiRequest request, boolean encoded) {
+record TreeRangeScan(TreeSession session, ApiRequest request, Bytes prefix, boolean encoded) {
   private static final int PAGE_MAX = 1000;
 
   /** Prints at most {@code limit} entries after {@code from}; empty = from the start. */
@@ -34,6 +37,12 @@ record TreeRangeScan(TreeSession session, ApiRequest request, boolean encoded) {
       for (int at = 0; at < entries.size(); at++) {
         JSONArray entry = entries.getJSONArray(at);
         last = Bytes.utf8(entry.getString(0));
+        if (!last.startsWith(prefix)) {
+          throw new CommandFailedException(
+              ExitCode.FAILED,
+              "the node runs an older version, which ignores --prefix; choose another node with"
+                  + " --endpoints");
+        }
         print(last, Bytes.utf8(entry.getString(1)));
       }
       session.end();

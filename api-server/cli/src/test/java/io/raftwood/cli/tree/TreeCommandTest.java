@@ -104,6 +104,31 @@ class TreeCommandTest {
   }
 
   @Test
+  void putAddsOrReplaces() {
+    String root = done("create t").strip();
+    assertThat(done("put t k 1")).isEqualTo(root + "\n");
+    assertThat(done("put t k 2 -o json"))
+        .isEqualTo("{\"key\":\"k\",\"existed\":true,\"node\":\"" + root + "\"}\n");
+    assertThat(done("get t k")).isEqualTo("2");
+    refused("put unknown k 1", 7);
+  }
+
+  @Test
+  void aRangeIsListedCountedAndDeleted() {
+    fill("a", "b", "b1", "b2", "c");
+    assertThat(done("range t --prefix b --from b")).isEqualTo("b1\tvb1\nb2\tvb2\n");
+    assertThat(done("range t --prefix b --reverse --limit 1")).isEqualTo("b2\tvb2\n");
+    assertThat(done("count t --prefix b --to b1")).isEqualTo("2\n");
+    refused("delete-range t", 2);
+    refused("delete-range t --all --prefix b", 2);
+    refused("delete-range t --from a --to=", 2);
+    refused("delete-range unknown --all", 7);
+    assertThat(done("delete-range t --prefix b --from b")).isEqualTo("2\n");
+    assertThat(done("delete-range t --all -o json")).isEqualTo("{\"deleted\":3}\n");
+    assertThat(done("count t")).isEqualTo("0\n");
+  }
+
+  @Test
   void theEmptyValueIsAValue() {
     done("create t");
     assertThat(CliRun.of(args("insert", "t", "k", "")).exitCode()).isZero();
@@ -255,8 +280,21 @@ class TreeCommandTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "create", "drop", "get", "insert", "delete", "cas", "seek", "range", "list", "info", "show",
-        "load"
+        "create",
+        "drop",
+        "get",
+        "insert",
+        "delete",
+        "cas",
+        "seek",
+        "range",
+        "list",
+        "info",
+        "show",
+        "load",
+        "put",
+        "count",
+        "delete-range"
       })
   void everyCommandExplainsItself(String command) {
     CliRun help = CliRun.of("tree", command, "--help");
