@@ -36,6 +36,9 @@ public sealed interface Action {
    */
   record Swap(Optional<String> expected, String value) implements Action {}
 
+  /** Adds an entry to a tree, or replaces its value. */
+  record Upsert(String value) implements Action {}
+
   /**
    * Removes an entry of a tree.
    *

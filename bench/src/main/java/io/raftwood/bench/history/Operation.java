@@ -69,6 +69,8 @@ public record Operation(
       json.put("kind", "del").put("ver", delete.expectedVersion());
     } else if (action instanceof Action.Insert insert) {
       json.put("kind", "insert").put("value", insert.value());
+    } else if (action instanceof Action.Upsert upsert) {
+      json.put("kind", "upsert").put("value", upsert.value());
     } else if (action instanceof Action.Swap swap) {
       json.put("kind", "swap").put("value", swap.value());
       swap.expected().ifPresent(old -> json.put("old", old));

@@ -103,6 +103,9 @@ final class RecordHistory {
     if (action instanceof Action.Insert insert && !known.contains(insert.value())) {
       return new Action.Insert(placeholder);
     }
+    if (action instanceof Action.Upsert upsert && !known.contains(upsert.value())) {
+      return new Action.Upsert(placeholder);
+    }
     if (action instanceof Action.Swap swap && !known.contains(swap.value())) {
       return new Action.Swap(swap.expected(), placeholder);
     }

@@ -16,6 +16,11 @@ final class TreeEntryModel {
     if (action instanceof Action.Insert insert) {
       return state.exists() ? kept(state) : stored(insert.value());
     }
+    if (action instanceof Action.Upsert upsert) {
+      // An absent entry is reported as by a removal, so that the response must match the state.
+      Step stored = stored(upsert.value());
+      return state.exists() ? stored : new Step(stored.next(), new OperationOutcome.Absent());
+    }
     if (action instanceof Action.Swap swap) {
       return value(state).equals(swap.expected()) ? stored(swap.value()) : kept(state);
     }

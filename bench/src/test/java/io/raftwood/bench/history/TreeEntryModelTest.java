@@ -34,6 +34,16 @@ class TreeEntryModelTest {
   }
 
   @Test
+  void anUpsertAlwaysStoresAndSaysWhetherTheEntryExisted() {
+    assertLinearizable(
+        op(0, 1, new Action.Upsert("a"), ABSENT),
+        op(2, 3, new Action.Upsert("b"), DONE),
+        op(4, 5, new Action.Get(), OperationOutcome.read(1, "b")));
+    assertViolation(
+        op(0, 9, new Action.Upsert("a"), ABSENT), op(1, 8, new Action.Upsert("b"), ABSENT));
+  }
+
+  @Test
   void ofTwoInsertsAtOnceOneWins() {
     assertLinearizable(op(0, 9, insert("a"), DONE), op(1, 8, insert("b"), KEPT));
     assertViolation(op(0, 9, insert("a"), DONE), op(1, 8, insert("b"), DONE));

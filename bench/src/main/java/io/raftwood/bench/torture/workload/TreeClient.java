@@ -30,6 +30,9 @@ final class TreeClient implements Workload.Client {
   private final List<String> own = new ArrayList<>();
   private int written;
 
+  /** Until a refusal shows that the cluster is being upgraded. */
+  private boolean atLevel10 = true;
+
   /**
    * The records that all clients share.
    *
@@ -81,11 +84,14 @@ final class TreeClient implements Workload.Client {
   private boolean change(String key, int choice) {
     Optional<String> old = Optional.ofNullable(seen.get(key));
     String value = nextValue();
+    if (choice < 3 && atLevel10) {
+      return write("put", key, new Action.Upsert(value), "value", value);
+    }
     if (choice < 9) {
       return write("insert", key, new Action.Insert(value), "value", value);
     }
     if (choice < 13) {
-      return write("delete", key, new Action.Remove(Optional.empty()));
+      return remove(key);
     }
     if (choice < 17 && old.isPresent()) {
       return write("delete", key, new Action.Remove(old), "old_value", old.get());
@@ -100,7 +106,7 @@ final class TreeClient implements Workload.Client {
     boolean removes = !own.isEmpty() && session.random().nextInt(OWN_KEYS) < own.size();
     if (removes) {
       String key = own.remove(session.random().nextInt(own.size()));
-      return write("delete", key, new Action.Remove(Optional.empty()));
+      return remove(key);
     }
     String value = nextValue();
     // Spread over the whole range of keys, between the shared ones too.
@@ -110,9 +116,20 @@ final class TreeClient implements Workload.Client {
     return write("insert", key, new Action.Insert(value), "value", value);
   }
 
+  /** Sometimes as a range, which has no other key: all their characters are below the tilde. */
+  private boolean remove(String key) {
+    Action removal = new Action.Remove(Optional.empty());
+    int last = key.length() - 1;
+    String below = key.substring(0, last) + (char) (key.charAt(last) - 1) + "~";
+    return atLevel10 && session.random().nextInt(3) == 0
+        ? write("delrange", key, removal, "from", below)
+        : write("delete", key, removal);
+  }
+
   private boolean write(String call, String key, Action action, String... more) {
     String[] pairs = new String[4 + more.length];
-    System.arraycopy(new String[] {"tree_id", TreeWorkload.TREE, "key", key}, 0, pairs, 0, 4);
+    String name = call.equals("delrange") ? "to" : "key";
+    System.arraycopy(new String[] {"tree_id", TreeWorkload.TREE, name, key}, 0, pairs, 0, 4);
     System.arraycopy(more, 0, pairs, 4, more.length);
     Optional<String> id =
         session.random().nextInt(4) == 0
@@ -121,7 +138,7 @@ final class TreeClient implements Workload.Client {
     HistoryRecorder.Invocation record = notes.recorder().invoke(number, key, action);
     TreeResponse response = session.tree(session.anyNode(), call, true, id, pairs);
     boolean maybeDone = false;
-    for (int i = 1; i < TRIES && id.isPresent() && !told(response); i++) {
+    for (int i = 1; i < TRIES && id.isPresent() && !told(response) && !response.isTooNew(); i++) {
       maybeDone |= response.meaning() == KvResponse.Meaning.UNKNOWN;
       Pace.afterFailure();
       response = session.tree(session.anyNode(), call, true, id, pairs);
@@ -129,6 +146,7 @@ final class TreeClient implements Workload.Client {
     OperationOutcome outcome = outcome(action, response);
     boolean open = maybeDone && outcome instanceof OperationOutcome.Failed;
     record.complete(open ? new OperationOutcome.Unknown() : outcome);
+    atLevel10 &= !response.isTooNew();
     return told(response);
   }
 
@@ -149,8 +167,11 @@ final class TreeClient implements Workload.Client {
           ? OperationOutcome.written(THERE)
           : new OperationOutcome.Kept();
     }
-    if (action instanceof Action.Remove) {
-      boolean existed = response.envelope().getBooleanValue("existed");
+    if (action instanceof Action.Remove || action instanceof Action.Upsert) {
+      // A range deletion has the number of keys instead.
+      boolean existed =
+          response.envelope().getBooleanValue("existed")
+              || response.data().equals(Optional.of("1"));
       return existed ? OperationOutcome.written(THERE) : new OperationOutcome.Absent();
     }
     return OperationOutcome.written(THERE);

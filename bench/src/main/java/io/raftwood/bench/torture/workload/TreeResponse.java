@@ -24,9 +24,11 @@ record TreeResponse(KvResponse.Meaning meaning, JSONObject envelope, String deta
     try {
       JSONObject envelope = JSON.parseObject(response.value());
       int code = envelope.getIntValue("code");
-      String token = response.reply().flatMap(reply -> reply.header("Error")).orElse("");
+      String token =
+          response.reply().flatMap(reply -> reply.header("Error")).orElse("").split(":", -1)[0];
       boolean nothingDone =
-          Set.of("overloaded", "no-quorum", "disk-full", "database-full").contains(token);
+          Set.of("overloaded", "no-quorum", "disk-full", "database-full", "level-too-low")
+              .contains(token);
       KvResponse.Meaning meaning =
           switch (code) {
             case 0 -> KvResponse.Meaning.OK;
@@ -44,6 +46,11 @@ record TreeResponse(KvResponse.Meaning meaning, JSONObject envelope, String deta
   /** Whether the request succeeded. */
   boolean ok() {
     return meaning == KvResponse.Meaning.OK;
+  }
+
+  /** Whether the node or the feature level is too old for the request. */
+  boolean isTooNew() {
+    return detail.contains("level-too-low") || detail.contains("unknown-path");
   }
 
   /** {@code data} as text; empty when it is {@code null}. */

@@ -16,11 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The tree workload: {@code insert delete setcas get seek range} on a few shared keys and on ever
- * new ones, so that nodes split and merge, and a counter that is incremented by {@code get} and
- * {@code setcas}. Each key must be linearizable, also as {@code seek} and {@code range} show it;
- * only one client may produce each value of the counter; in the end the nodes form a B+tree with
- * exactly these keys.
+ * The tree workload: {@code insert put delete delrange setcas get seek range} on a few shared keys
+ * and on ever new ones, so that nodes split and merge, and a counter that is incremented by {@code
+ * get} and {@code setcas}. Each key must be linearizable, also as {@code seek} and {@code range}
+ * show it; only one client may produce each value of the counter; in the end the nodes form a
+ * B+tree with exactly these keys.
  *
  * <p>{@code seek} and {@code range} are checked key by key, not for whether a whole response is a
  * consistent snapshot.
