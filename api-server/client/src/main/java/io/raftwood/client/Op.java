@@ -168,7 +168,7 @@ public final class Op {
     if (!Set.of("put", "hset", "hincrby", "sadd", "zadd").contains(call.route())) {
       throw new IllegalArgumentException(call.route() + " stores no record that could expire");
     }
-    return new Op(call.with("expires-in", Call.seconds(ttl)), true);
+    return new Op(call.with("keep-ttl", "false").with("expires-in", Call.seconds(ttl)), true);
   }
 
   Call call() {

@@ -82,9 +82,12 @@ record Table(Kind kind, String name) {
   }
 
   Call increment(byte[] record, long amount) {
-    return kind == Kind.HASH
-        ? call("hincrby", record).with("val", amount)
-        : add(record).with("score", amount).with("opt", 1);
+    Call sum =
+        kind == Kind.HASH
+            ? call("hincrby", record).with("val", amount)
+            : add(record).with("score", amount).with("opt", 1);
+    // That is the default, but not with hustdb.strict.
+    return sum.with("keep-ttl", "true");
   }
 
   Call delete(byte[] record) {
