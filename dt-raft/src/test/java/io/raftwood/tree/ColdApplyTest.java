@@ -39,6 +39,7 @@ import io.raftwood.storage.TabletStore;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tree.model.Fanout;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
@@ -132,6 +133,11 @@ class ColdApplyTest {
             (group, numbers) -> numbers.forEach(n -> group.callIn(3, words("setex k# 1 @", n))),
             later(kv(new KvCommand.PurgeExpired(1000)))),
         kind("a tree's load", loaded, loaded),
+        kind(
+            "a tree's ranges",
+            loaded,
+            entry(n ->
+                tree(new TreeCommand.DelRange(TREE, TreeBounds.ALL.within(n, false), 1, false)))),
         kind(
             "a tree's entries",
             loaded,

@@ -160,6 +160,7 @@ class DatabaseLimitsTest {
             List.of(
                 error("sadd?tb=s", "m"),
                 error("dt/insert", "tree_id=oak&key=f&value=v"),
+                error("dt/put", "tree_id=oak&key=f&value=v"),
                 error("dt/load?tree_id=oak", "f\tv\n"),
                 error("txn", lines),
                 error("batch?atomic=true", lines)))
@@ -169,6 +170,7 @@ class DatabaseLimitsTest {
         .satisfiesExactly(
             put -> assertThat(put).contains("database-full"),
             del -> assertThat(del).contains("\"status\":200"));
+    assertThat(error("dt/delrange", "tree_id=oak&prefix=f")).isEmpty();
     assertThat(error("dt/drop", "tree_id=oak")).isEmpty();
     Await.until("room", Cluster.READY_LIMIT, () -> error("put?key=k&val=v", "").isEmpty());
   }
