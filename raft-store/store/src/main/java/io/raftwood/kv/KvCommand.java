@@ -2,6 +2,7 @@ package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.slot.RoutingKey;
+import io.raftwood.slot.SlotRule;
 
 /**
  * A write to records. Immutable; encoded by {@link KvCommandCodec}; applied by {@code
@@ -141,6 +142,54 @@ public sealed interface KvCommand {
   }
 
   /**
+   * Sets or removes a record's expiry, which gives it a new version.
+   *
+   * @param id of any kind
+   * @param seconds up to {@link Ttl#EXACT_SECONDS_MAX}; 0 = it never expires
+   * @param ifNone whether an expiry that the record has stays
+   * @param expectedVersion u32
+   */
+  record Expire(RecordId id, long seconds, boolean ifNone, long expectedVersion)
+      implements KvCommand {
+    @Override
+    public RoutingKey routingKey() {
+      return id;
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.expire(this);
+    }
+  }
+
+  /**
+   * Removes a group's first records in a range of names: {@link KvResult.Removed}. It ends early
+   * once it has read {@link KvLimits#PAGE_BYTES_MAX}.
+   *
+   * @param table of whatever kind; empty = keys
+   * @param limit the most rows to look at, 1..{@link KvLimits#PAGE_RECORDS_MAX}
+   * @param atomic whether it removes the whole range, or else nothing: {@link KvResult.Spread} or
+   *     {@link KvResult.PageTooLarge}
+   */
+  record DeleteRange(Bytes table, NameRange names, int limit, boolean atomic) implements KvCommand {
+    /** Whether a pin or a hash tag places all records that the range can have. */
+    public boolean isInOneSlot(SlotRule rule) {
+      Bytes name = table.isEmpty() ? names.commonPrefix() : table;
+      return rule.pin().isPresent() || rule.tagOf(name).isPresent();
+    }
+
+    @Override
+    public RoutingKey routingKey() {
+      return RoutingKey.of(table.isEmpty() ? names.from() : table);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.deleteRange(this);
+    }
+  }
+
+  /**
    * Removes records whose expiry has passed in replicated time, oldest first. Proposed by the
    * leader; also what moves replicated time on when nothing else is written.
    *
@@ -175,6 +224,10 @@ public sealed interface KvCommand {
     R increment(Increment command);
 
     R delete(Delete command);
+
+    R expire(Expire command);
+
+    R deleteRange(DeleteRange command);
 
     R purgeExpired(PurgeExpired command);
 

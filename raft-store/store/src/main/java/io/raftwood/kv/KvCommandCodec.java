@@ -5,8 +5,12 @@ import static io.raftwood.kv.RecordFields.require;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvCommand.DeleteRange;
 import io.raftwood.kv.KvCommand.ScoreChange;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Family;
 import java.util.Optional;
@@ -15,10 +19,10 @@ import java.util.Optional;
  * The codec for commands of family {@link Family#KV}, format 1, specified in {@code
  * docs/internals/formats}. Pure functions; thread-safe.
  *
- * <p>Tags are never reused. 16 for each kind of record: 1 write, 2 delete, 3 increment; among those
- * of keys 3 is the purge of expired records, 4 the move of records. 9 and 11 are the extended forms
- * of 1 and 3: their time to live has a rule, and a key's value may be empty. They are written only
- * where the plain form cannot express it.
+ * <p>Tags are never reused. 16 for each kind of record: 1 write, 2 delete, 3 increment, 5 expire;
+ * among those of keys 3 is the purge of expired records, 4 the move of records, 6 the deletion of a
+ * range. 9 and 11 are the extended forms of 1 and 3: their time to live has a rule, and a key's
+ * value may be empty. They are written only where the plain form cannot express it.
  */
 public final class KvCommandCodec {
   /** The format that is written, and the only one that is read. */
@@ -31,10 +35,20 @@ public final class KvCommandCodec {
   private static final int EXTENDED = 8;
   private static final int PURGE_EXPIRED = 3;
   private static final int MOVE_RECORDS = 4;
+  private static final int EXPIRE = 5;
+  private static final int DELETE_RANGE = 6;
   private static final int TAGS = RecordKind.values().length * RecordFields.TAGS_PER_KIND;
 
   private static final ScoreChange[] SCORE_CHANGES = ScoreChange.values();
   private static final KvCommand.Handler<Bytes> ENCODER = new Encoder();
+
+  private static final Layout<DeleteRange> RANGE =
+      f ->
+          new DeleteRange(
+              f.field(DeleteRange::table, RecordLayouts.TABLE_OR_KEYS),
+              f.field(DeleteRange::names, RecordLayouts.NAMES),
+              f.count(DeleteRange::limit, 1, KvLimits.PAGE_RECORDS_MAX),
+              f.flag(DeleteRange::atomic));
 
   private KvCommandCodec() {}
 
@@ -72,7 +86,20 @@ public final class KvCommandCodec {
   /** Whether {@code bytes} are a command that only removes, as far as its tag says. */
   public static boolean removes(Bytes bytes) {
     int tag = tagOf(bytes);
-    return tag == PURGE_EXPIRED || isOfRecord(tag, DELETE);
+    return tag == PURGE_EXPIRED || tag == DELETE_RANGE || isOfRecord(tag, DELETE);
+  }
+
+  /** Whether {@code bytes} are a command that may raise the size of its database. */
+  public static boolean grows(Bytes bytes) {
+    return !removes(bytes) && !isOfRecord(tagOf(bytes), EXPIRE);
+  }
+
+  /** The lowest feature level at which all nodes read {@code bytes}; never throws. */
+  public static int level(Bytes bytes) {
+    int tag = tagOf(bytes);
+    return tag == DELETE_RANGE || isOfRecord(tag, EXPIRE)
+        ? Feature.RECORD_VERBS.level()
+        : FeatureLevel.FIRST;
   }
 
   /**
@@ -116,6 +143,9 @@ public final class KvCommandCodec {
     if (tag == MOVE_RECORDS) {
       return new KvCommand.MoveRecords(readLimit(reader, KvLimits.MOVED_RECORDS_MAX));
     }
+    if (tag == DELETE_RANGE) {
+      return RANGE.read(reader);
+    }
     if (tag < TAGS) {
       RecordKind kind = RecordFields.kindOf(tag);
       switch (tag % RecordFields.TAGS_PER_KIND) {
@@ -124,6 +154,8 @@ public final class KvCommandCodec {
         case DELETE:
           long expected = RecordFields.readVersion(reader);
           return new KvCommand.Delete(RecordFields.readId(reader, kind), expected);
+        case EXPIRE:
+          return readExpire(reader, kind);
         case INCREMENT, INCREMENT + EXTENDED:
           if (kind == RecordKind.HASH_FIELD) {
             return readIncrement(reader, isExtended(tag));
@@ -164,6 +196,16 @@ public final class KvCommandCodec {
     long delta = reader.u64();
     RecordId id = RecordFields.readId(reader, RecordKind.HASH_FIELD);
     return new KvCommand.Increment(id, delta, ttl, expected);
+  }
+
+  private static KvCommand readExpire(ByteReader reader, RecordKind kind) {
+    long expected = RecordFields.readVersion(reader);
+    long seconds = reader.varint();
+    if (seconds < 0 || seconds > Ttl.EXACT_SECONDS_MAX) {
+      throw new MalformedBytesException("a time to live of " + seconds);
+    }
+    boolean ifNone = reader.count(1) == 1;
+    return new KvCommand.Expire(RecordFields.readId(reader, kind), seconds, ifNone, expected);
   }
 
   private static int readLimit(ByteReader reader, int most) {
@@ -225,6 +267,22 @@ public final class KvCommandCodec {
       ByteWriter writer = start(command.id(), DELETE, Integer.BYTES);
       RecordFields.writeVersion(writer, command.expectedVersion());
       return RecordFields.writeId(writer, command.id()).toBytes();
+    }
+
+    @Override
+    public Bytes expire(KvCommand.Expire command) {
+      long seconds = command.seconds();
+      require(seconds >= 0 && seconds <= Ttl.EXACT_SECONDS_MAX, "time to live");
+      ByteWriter writer =
+          start(command.id(), EXPIRE, Integer.BYTES + ByteWriter.varintLength(seconds) + 1);
+      RecordFields.writeVersion(writer, command.expectedVersion());
+      writer.varint(seconds).u8(command.ifNone() ? 1 : 0);
+      return RecordFields.writeId(writer, command.id()).toBytes();
+    }
+
+    @Override
+    public Bytes deleteRange(DeleteRange command) {
+      return Bytes.of(FORMAT, DELETE_RANGE).concat(RANGE.encode(command));
     }
 
     @Override

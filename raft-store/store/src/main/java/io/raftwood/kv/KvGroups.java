@@ -104,6 +104,12 @@ public interface KvGroups {
   CompletableFuture<Replicated<KvResult>> query(
       String group, KvQuery query, RequestOptions options);
 
+  /** Executes a command in {@code group}. A view that only reads fails. */
+  default CompletableFuture<Replicated<KvResult>> execute(
+      String group, KvCommand command, RequestOptions options) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("a read-only view"));
+  }
+
   /** The revision of {@code group}, which observing any record returns, even an absent one. */
   default CompletableFuture<Long> revision(String group, RequestOptions options) {
     return query(group, new KvQuery.Observe(RecordId.key(Bytes.of(0))), options)

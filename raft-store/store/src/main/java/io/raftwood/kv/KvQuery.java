@@ -69,8 +69,15 @@ public sealed interface KvQuery {
    * Members of a sorted set by rank, 0 = the lowest score, ties in byte order of the members:
    * {@link KvResult.Page}, {@link KvResult.Absent} for an unknown table, {@link
    * KvResult.WrongKind}.
+   *
+   * @param reverse from the last member to the first; the offset counts from there
    */
-  record RangeByRank(Bytes table, long offset, int size, boolean withScores) implements KvQuery {
+  record RangeByRank(Bytes table, long offset, int size, boolean withScores, boolean reverse)
+      implements KvQuery {
+    public RangeByRank(Bytes table, long offset, int size, boolean withScores) {
+      this(table, offset, size, withScores, false);
+    }
+
     @Override
     public RoutingKey routingKey() {
       return RoutingKey.of(table);
@@ -83,8 +90,14 @@ public sealed interface KvQuery {
   }
 
   /** Like {@link RangeByRank} among the members with {@code min <= score <= max}. */
-  record RangeByScore(Bytes table, long min, long max, long offset, int size, boolean withScores)
+  record RangeByScore(
+      Bytes table, long min, long max, long offset, int size, boolean withScores, boolean reverse)
       implements KvQuery {
+    public RangeByScore(
+        Bytes table, long min, long max, long offset, int size, boolean withScores) {
+      this(table, min, max, offset, size, withScores, false);
+    }
+
     @Override
     public RoutingKey routingKey() {
       return RoutingKey.of(table);
@@ -93,6 +106,22 @@ public sealed interface KvQuery {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.rangeByScore(this);
+    }
+  }
+
+  /**
+   * A member's offset in {@link RangeByRank}: {@link KvResult.Rank}, {@link KvResult.Absent} or
+   * {@link KvResult.WrongKind}.
+   */
+  record RankOf(Bytes table, Bytes member, boolean reverse) implements KvQuery {
+    @Override
+    public RoutingKey routingKey() {
+      return RoutingKey.of(table);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.rankOf(this);
     }
   }
 
@@ -246,6 +275,8 @@ public sealed interface KvQuery {
     R rangeByRank(RangeByRank query);
 
     R rangeByScore(RangeByScore query);
+
+    R rankOf(RankOf query);
 
     R listRecords(ListRecords query);
 

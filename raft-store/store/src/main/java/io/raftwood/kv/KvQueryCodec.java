@@ -4,8 +4,10 @@ import static io.raftwood.kv.KvLimits.OFFSET_MAX;
 import static io.raftwood.kv.KvLimits.PAGE_RECORDS_MAX;
 import static io.raftwood.kv.RecordLayouts.BYTES;
 import static io.raftwood.kv.RecordLayouts.KIND;
+import static io.raftwood.kv.RecordLayouts.NAMES;
 import static io.raftwood.kv.RecordLayouts.TABLE;
 import static io.raftwood.kv.RecordLayouts.TABLE_KIND;
+import static io.raftwood.kv.RecordLayouts.TABLE_OR_KEYS;
 import static io.raftwood.kv.RecordLayouts.tableOf;
 
 import io.raftwood.bytes.ByteReader;
@@ -26,7 +28,10 @@ import io.raftwood.kv.KvQuery.Observe;
 import io.raftwood.kv.KvQuery.Range;
 import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
+import io.raftwood.kv.KvQuery.RankOf;
 import io.raftwood.kv.KvQuery.Scan;
+import io.raftwood.level.Feature;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Family;
 import io.raftwood.slot.SlotRange;
 import java.util.Optional;
@@ -52,12 +57,11 @@ public final class KvQueryCodec {
   private static final int COUNT_RANGE = 71;
   private static final int FOLDER_RANGE = 72;
   private static final int BOUNDED_SCAN = 73;
+  private static final int REVERSE_BY_RANK = 74;
+  private static final int RANK_OF = 76;
 
   private static final Layout<SlotRange> SLOTS =
       f -> new SlotRange(f.u16(SlotRange::from), f.u16(SlotRange::to));
-
-  private static final Layout<NameRange> NAMES =
-      f -> new NameRange(f.sized(NameRange::from), f.optional(NameRange::to, BYTES));
 
   private static final Layout<Folders> FOLDERS =
       f ->
@@ -68,26 +72,18 @@ public final class KvQueryCodec {
   /** All but the queries for one record: see {@link RecordFields}. */
   private static final Layout<KvQuery> LISTINGS =
       Variants.of(KvQuery.class)
+          .add(RANGE_BY_RANK, RangeByRank.class, query -> !query.reverse(), f -> byRank(f, false))
+          .add(52, RangeByScore.class, query -> !query.reverse(), f -> byScore(f, false))
+          .add(REVERSE_BY_RANK, RangeByRank.class, f -> byRank(f, true))
+          .add(75, RangeByScore.class, f -> byScore(f, true))
           .add(
-              RANGE_BY_RANK,
-              RangeByRank.class,
+              RANK_OF,
+              RankOf.class,
               f ->
-                  new RangeByRank(
-                      f.field(RangeByRank::table, TABLE),
-                      f.varint(RangeByRank::offset, 0, OFFSET_MAX),
-                      f.count(RangeByRank::size, 0, PAGE_RECORDS_MAX),
-                      f.flag(RangeByRank::withScores)))
-          .add(
-              52,
-              RangeByScore.class,
-              f ->
-                  new RangeByScore(
-                      f.field(RangeByScore::table, TABLE),
-                      f.u64(RangeByScore::min),
-                      f.u64(RangeByScore::max),
-                      f.varint(RangeByScore::offset, 0, OFFSET_MAX),
-                      f.count(RangeByScore::size, 0, PAGE_RECORDS_MAX),
-                      f.flag(RangeByScore::withScores)))
+                  new RankOf(
+                      f.field(RankOf::table, TABLE),
+                      f.sized(RankOf::member, 1, KvLimits.MEMBER_BYTES_MAX),
+                      f.flag(RankOf::reverse)))
           .add(
               LIST_RECORDS,
               ListRecords.class,
@@ -187,9 +183,35 @@ public final class KvQueryCodec {
     return bytes.length() >= 2 && bytes.at(1) == RANGE;
   }
 
+  /** The lowest feature level at which all nodes read {@code bytes}; never throws. */
+  public static int level(Bytes bytes) {
+    boolean ranks = bytes.length() >= 2 && bytes.at(1) >= REVERSE_BY_RANK && bytes.at(1) <= RANK_OF;
+    return ranks ? Feature.RECORD_VERBS.level() : FeatureLevel.FIRST;
+  }
+
   private static Bytes ofRecord(RecordId id, int operation) {
     int tag = RecordFields.tag(id.kind(), operation);
     return RecordFields.writeId(RecordFields.start(id, FORMAT, tag, 0), id).toBytes();
+  }
+
+  private static RangeByRank byRank(Fields<RangeByRank> f, boolean reverse) {
+    return new RangeByRank(
+        f.field(RangeByRank::table, TABLE),
+        f.varint(RangeByRank::offset, 0, OFFSET_MAX),
+        f.count(RangeByRank::size, 0, PAGE_RECORDS_MAX),
+        f.flag(RangeByRank::withScores),
+        reverse);
+  }
+
+  private static RangeByScore byScore(Fields<RangeByScore> f, boolean reverse) {
+    return new RangeByScore(
+        f.field(RangeByScore::table, TABLE),
+        f.u64(RangeByScore::min),
+        f.u64(RangeByScore::max),
+        f.varint(RangeByScore::offset, 0, OFFSET_MAX),
+        f.count(RangeByScore::size, 0, PAGE_RECORDS_MAX),
+        f.flag(RangeByScore::withScores),
+        reverse);
   }
 
   private static Range range(Fields<Range> f, boolean withFolders) {
@@ -214,7 +236,7 @@ public final class KvQueryCodec {
 
   private static Scan scan(Fields<Scan> f, boolean bounded) {
     return new Scan(
-        f.flag(scan -> !scan.table().isEmpty()) ? f.field(Scan::table, TABLE) : Bytes.EMPTY,
+        f.field(Scan::table, TABLE_OR_KEYS),
         f.sized(Scan::prefix),
         f.optional(Scan::after, BYTES),
         f.count(Scan::size, 1, PAGE_RECORDS_MAX),

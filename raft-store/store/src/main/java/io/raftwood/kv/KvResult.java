@@ -110,6 +110,52 @@ public sealed interface KvResult {
     }
   }
 
+  /**
+   * Records of a range were removed.
+   *
+   * @param count those that had not expired
+   * @param next the name, inclusive, from which the range may have more in this group
+   * @param index the log index of the command's entry
+   */
+  record Removed(int count, Optional<Bytes> next, long index) implements KvResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.removed(this);
+    }
+  }
+
+  /** Other groups may have records of the range; nothing changed. */
+  record Spread() implements KvResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.spread(this);
+    }
+  }
+
+  /** Other commands have used up the log entry's budget; nothing changed. */
+  record Crowded() implements KvResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.crowded(this);
+    }
+  }
+
+  /** The record has no expiry to remove; nothing changed. */
+  record NoExpiry() implements KvResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.noExpiry(this);
+    }
+  }
+
+  /** A member's rank, from 0, and its version. */
+  record Rank(long rank, long version) implements KvResult {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.rank(this);
+    }
+  }
+
   /** The table holds records of another kind; nothing changed. */
   record WrongKind() implements KvResult {
     @Override
@@ -277,6 +323,16 @@ public sealed interface KvResult {
     R observed(Observed result);
 
     R purged(Purged result);
+
+    R removed(Removed result);
+
+    R spread(Spread result);
+
+    R crowded(Crowded result);
+
+    R noExpiry(NoExpiry result);
+
+    R rank(Rank result);
 
     R wrongKind(WrongKind result);
 

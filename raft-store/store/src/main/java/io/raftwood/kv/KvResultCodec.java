@@ -16,12 +16,14 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.kv.KvResult.AboveLimit;
 import io.raftwood.kv.KvResult.Absent;
+import io.raftwood.kv.KvResult.Crowded;
 import io.raftwood.kv.KvResult.Deleted;
 import io.raftwood.kv.KvResult.Exists;
 import io.raftwood.kv.KvResult.Expiring;
 import io.raftwood.kv.KvResult.Found;
 import io.raftwood.kv.KvResult.Incremented;
 import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.KvResult.NoExpiry;
 import io.raftwood.kv.KvResult.NotANumber;
 import io.raftwood.kv.KvResult.Observed;
 import io.raftwood.kv.KvResult.OutOfRange;
@@ -31,6 +33,9 @@ import io.raftwood.kv.KvResult.Purged;
 import io.raftwood.kv.KvResult.Range;
 import io.raftwood.kv.KvResult.RangeCount;
 import io.raftwood.kv.KvResult.Ranged;
+import io.raftwood.kv.KvResult.Rank;
+import io.raftwood.kv.KvResult.Removed;
+import io.raftwood.kv.KvResult.Spread;
 import io.raftwood.kv.KvResult.Stored;
 import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.kv.KvResult.Tables;
@@ -52,6 +57,10 @@ public final class KvResultCodec {
   private static final int STORED = 1;
   private static final int FOUND = 5;
   private static final int EXPIRING = 19;
+  private static final int CROWDED_TAG = 23;
+
+  /** The encoded {@link Crowded}. */
+  public static final Bytes CROWDED = Bytes.of(FORMAT, CROWDED_TAG);
 
   private static final Layout<KvStats> FIGURES =
       f -> new KvStats(f.u64(KvStats::count), f.u64(KvStats::size), f.u64(KvStats::capacity));
@@ -126,7 +135,19 @@ public final class KvResultCodec {
               18,
               RangeCount.class,
               f -> new RangeCount(f.varint(RangeCount::count), f.optional(RangeCount::last, BYTES)))
-          .add(20, AboveLimit.class, f -> new AboveLimit());
+          .add(20, AboveLimit.class, f -> new AboveLimit())
+          .add(
+              21,
+              Removed.class,
+              f ->
+                  new Removed(
+                      f.count(Removed::count, 0, PAGE_RECORDS_MAX),
+                      f.optional(Removed::next, BYTES),
+                      f.varint(Removed::index)))
+          .add(22, Spread.class, f -> new Spread())
+          .add(CROWDED_TAG, Crowded.class, f -> new Crowded())
+          .add(24, NoExpiry.class, f -> new NoExpiry())
+          .add(25, Rank.class, f -> new Rank(f.varint(Rank::rank), f.u32(Rank::version)));
 
   private static final Layout<KvResult> OBSERVED =
       PLAIN.only(Found.class, Absent.class, WrongKind.class);

@@ -1,6 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -23,6 +24,17 @@ public record NameRange(Bytes from, Optional<Bytes> to) {
     return reverse
         ? new NameRange(from, Optional.of(last))
         : new NameRange(last.concat(Bytes.of(0)), to);
+  }
+
+  /** A prefix of {@link #from} with which all names of the range begin. */
+  public Bytes commonPrefix() {
+    Bytes end = to.orElse(Bytes.EMPTY);
+    int same = Arrays.mismatch(from.unsafeArray(), end.unsafeArray());
+    if (same < 0 || same == from.length()) {
+      return from;
+    }
+    Bytes longer = from.slice(0, same + 1);
+    return longer.behindPrefix().equals(to) ? longer : from.slice(0, same);
   }
 
   /** The names that lie in both. */

@@ -14,6 +14,13 @@ final class RecordLayouts {
         return table;
       };
 
+  /** A table, or empty for keys. */
+  static final Layout<Bytes> TABLE_OR_KEYS =
+      f -> f.flag(table -> !table.isEmpty()) ? f.field(table -> table, TABLE) : Bytes.EMPTY;
+
+  static final Layout<NameRange> NAMES =
+      f -> new NameRange(f.sized(NameRange::from), f.optional(NameRange::to, BYTES));
+
   static final Layout<RecordKind> KIND = kindFrom(RecordKind.KEY);
   static final Layout<RecordKind> TABLE_KIND = kindFrom(RecordKind.HASH_FIELD);
 

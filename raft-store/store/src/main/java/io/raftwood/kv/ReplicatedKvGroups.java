@@ -105,6 +105,16 @@ public final class ReplicatedKvGroups implements KvGroups {
   }
 
   @Override
+  public CompletableFuture<Replicated<KvResult>> execute(
+      String group, KvCommand command, RequestOptions options) {
+    Command plain =
+        new Command(Family.KV.id(), options.idempotencyKey(), KvCommandCodec.encode(command));
+    return client
+        .write(group, DatabasePayload.wrap(database, plain), options)
+        .thenApply(ReplicatedKvStore::decode);
+  }
+
+  @Override
   public CompletableFuture<Replicated<KvResult>> queryReplica(
       String node, String group, KvQuery query, RequestOptions options) {
     return client

@@ -1,12 +1,14 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.CrowdedWrites;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The {@link KvStore} that encodes requests and routes them by key. */
 public final class ReplicatedKvStore implements KvStore {
@@ -19,8 +21,13 @@ public final class ReplicatedKvStore implements KvStore {
   @Override
   public CompletableFuture<Replicated<KvResult>> execute(
       KvCommand command, RequestOptions options) {
-    return client
-        .write(command.routingKey(), Family.KV.id(), KvCommandCodec.encode(command), options)
+    Bytes encoded = KvCommandCodec.encode(command);
+    Supplier<CompletableFuture<Replicated<Bytes>>> write =
+        () -> client.write(command.routingKey(), Family.KV.id(), encoded, options);
+    // Other commands are never crowded, and a large value must not be held for a second attempt.
+    return (command instanceof KvCommand.Expire
+            ? CrowdedWrites.resend(options, KvResultCodec.CROWDED, write)
+            : write.get())
         .thenApply(ReplicatedKvStore::decode);
   }
 

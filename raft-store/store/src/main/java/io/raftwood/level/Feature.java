@@ -118,6 +118,8 @@ public enum Feature {
   REMOVED_USERS(10),
   /** Trees have upserts, range deletions, counts and descriptions of nodes. */
   TREE_RANGES(10),
+  /** Records have range deletions, changes of expiry, ranks and descending ranges of scores. */
+  RECORD_VERBS(10),
   /** Nodes tell each other whether they keep history, before a change that would end it. */
   HISTORY_GUARD(10),
 

@@ -40,7 +40,9 @@ class KvCommandCodecTest {
       assertThat(KvCommandCodec.removes(KvCommandCodec.encode(command)))
           .as("%s", command)
           .isEqualTo(
-              command instanceof KvCommand.Delete || command instanceof KvCommand.PurgeExpired);
+              command instanceof KvCommand.Delete
+                  || command instanceof KvCommand.DeleteRange
+                  || command instanceof KvCommand.PurgeExpired);
     }
     assertThat(KvCommandCodec.removes(Bytes.EMPTY)).isFalse();
     assertThat(KvCommandCodec.removes(Bytes.of(9, 2))).isFalse();
@@ -94,6 +96,26 @@ class KvCommandCodecTest {
     notWritten(new KvCommand.Put(FIELD, Bytes.EMPTY, Ttl.KEEP, 0));
   }
 
+  @Test
+  void expiriesAndRangeDeletionsWaitForLevelTen() {
+    Map<String, KvCommand> verbs =
+        Map.of(
+            "expire", new KvCommand.Expire(RecordId.key(KEY), 300, true, 7),
+            "scored-persist", new KvCommand.Expire(SCORED, 0, false, 0),
+            "delete-range-keys",
+                new KvCommand.DeleteRange(Bytes.EMPTY, NameRange.prefix(KEY), 1000, false),
+            "delete-range-table", new KvCommand.DeleteRange(HASH, NameRange.ALL, 10, true));
+    verbs.forEach(this::keeps);
+    assertThat(verbs.keySet()).allMatch(name -> KvCommandCodec.level(GOLDEN.get(name)) == 10);
+    assertThat(verbs.keySet()).noneMatch(name -> KvCommandCodec.grows(GOLDEN.get(name)));
+    assertThat(KvCommandCodec.level(GOLDEN.get("field-put-keep"))).isOne();
+    notWritten(new KvCommand.Expire(FIELD, Ttl.EXACT_SECONDS_MAX + 1, false, 0));
+    notWritten(new KvCommand.DeleteRange(HASH, NameRange.ALL, 0, false));
+    notWritten(
+        new KvCommand.DeleteRange(HASH, NameRange.ALL, KvLimits.PAGE_RECORDS_MAX + 1, false));
+    notWritten(new KvCommand.DeleteRange(LONG_TABLE, NameRange.ALL, 1, false));
+  }
+
   private void keeps(String name, KvCommand command) {
     assertThat(KvCommandCodec.encode(command)).as(name).isEqualTo(GOLDEN.get(name));
     assertThat(KvCommandCodec.decode(GOLDEN.get(name))).isEqualTo(command);
@@ -103,7 +125,8 @@ class KvCommandCodecTest {
   void commandsOfUnknownFormatOrTagAreRefused() {
     Bytes put = GOLDEN.get("put");
     DECODER.refuses(Bytes.of(2).concat(put.slice(1)));
-    List<Integer> known = List.of(1, 2, 3, 4, 9, 17, 18, 19, 25, 27, 33, 34, 41, 49, 50, 57);
+    List<Integer> known =
+        List.of(1, 2, 3, 4, 5, 6, 9, 17, 18, 19, 21, 25, 27, 33, 34, 37, 41, 49, 50, 53, 57);
     for (int tag = 0; tag < 256; tag++) {
       if (!known.contains(tag)) {
         DECODER.refuses(Bytes.of(1, tag).concat(put.slice(2)));

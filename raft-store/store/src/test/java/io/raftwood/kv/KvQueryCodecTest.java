@@ -71,6 +71,18 @@ class KvQueryCodecTest {
     keeps("count-tables", new KvQuery.CountTables(HASH, 10));
   }
 
+  @Test
+  void ranksAndDescendingRangesWaitForLevelTen() {
+    keeps("range-by-rank-reverse", new KvQuery.RangeByRank(SORTED_SET, 300, 10, true, true));
+    keeps(
+        "range-by-score-reverse",
+        new KvQuery.RangeByScore(SORTED_SET, -2, 5, 300, 10, false, true));
+    keeps("rank-of", new KvQuery.RankOf(SORTED_SET, SCORED.name(), true));
+    assertThat(List.of("range-by-rank-reverse", "range-by-score-reverse", "rank-of"))
+        .allMatch(name -> KvQueryCodec.level(GOLDEN.get(name)) == 10);
+    assertThat(KvQueryCodec.level(GOLDEN.get("range-by-rank"))).isOne();
+  }
+
   private void keeps(String name, KvQuery query) {
     assertThat(KvQueryCodec.encode(query)).as(name).isEqualTo(GOLDEN.get(name));
     assertThat(KvQueryCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(query);
@@ -81,7 +93,7 @@ class KvQueryCodecTest {
     DECODER.refuses(Bytes.of(2, 1, 1, 1));
     DECODER.refuses(Bytes.of(1, 1, 0));
     List<Integer> records = List.of(1, 2, 5, 17, 18, 21, 33, 34, 37, 49, 50, 51, 52, 53);
-    List<Integer> groups = List.of(64, 65, 66, 67, 68, 69, 70, 71);
+    List<Integer> groups = List.of(64, 65, 66, 67, 68, 69, 70, 71, 74, 75, 76);
     for (int tag = 0; tag < 256; tag++) {
       if (!records.contains(tag) && !groups.contains(tag)) {
         for (String name : List.of("get", "field-get", "range-by-rank", "count-all")) {

@@ -43,6 +43,11 @@ class KvResultCodecTest {
     keeps("stored", new KvResult.Stored(1));
     keeps("deleted", new KvResult.Deleted(KvLimits.VERSION_MAX));
     keeps("absent", new KvResult.Absent());
+    keeps("removed", new KvResult.Removed(1000, Optional.of(Bytes.utf8("k")), 300));
+    keeps("spread", new KvResult.Spread());
+    keeps("crowded", new KvResult.Crowded());
+    keeps("no-expiry", new KvResult.NoExpiry());
+    keeps("rank", new KvResult.Rank(300, 7));
     keeps("mismatch", new KvResult.VersionMismatch(9));
     keeps("found", new KvResult.Found(2, modRevision, VALUE));
     keeps("exists", new KvResult.Exists(2, modRevision));
@@ -103,7 +108,7 @@ class KvResultCodecTest {
   void resultsOfUnknownFormatTagOrFlagAreRefused() {
     DECODER.refuses(Bytes.of(2, 3));
     DECODER.refuses(Bytes.of(1, 0));
-    DECODER.refuses(Bytes.of(1, 21));
+    DECODER.refuses(Bytes.of(1, 26));
     DECODER.refuses(Bytes.of(1, 19, 1, 3));
     DECODER.refuses(Bytes.of(1, 255));
     DECODER.refuses(Bytes.of(1, 7, 1, 2));

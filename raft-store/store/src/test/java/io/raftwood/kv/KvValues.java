@@ -23,7 +23,7 @@ final class KvValues {
   }
 
   KvCommand command() {
-    switch (random.nextInt(5)) {
+    switch (random.nextInt(7)) {
       case 0:
         RecordId id = id(RecordKind.of(random.nextInt(3)));
         Bytes value = id.kind() == RecordKind.SET_MEMBER ? Bytes.EMPTY : bytes(1, 300);
@@ -37,6 +37,12 @@ final class KvValues {
             id(RecordKind.HASH_FIELD), random.nextLong(), ttl(), version());
       case 3:
         return new KvCommand.Delete(id(anyKind()), version());
+      case 4:
+        long seconds = random.nextLong(Ttl.EXACT_SECONDS_MAX + 1) >>> random.nextInt(56);
+        return new KvCommand.Expire(id(anyKind()), seconds, random.nextBoolean(), version());
+      case 5:
+        return new KvCommand.DeleteRange(
+            id(anyKind()).table(), names(), size(1), random.nextBoolean());
       default:
         return housekeeping();
     }
@@ -56,10 +62,16 @@ final class KvValues {
       case 1:
         return new KvQuery.Exist(id(anyKind()));
       case 2:
-        return new KvQuery.RangeByRank(table(), offset(), size(0), flag);
+        return new KvQuery.RangeByRank(table(), offset(), size(0), flag, random.nextBoolean());
       case 3:
         return new KvQuery.RangeByScore(
-            table(), random.nextLong(), random.nextLong(), offset(), size(0), flag);
+            table(),
+            random.nextLong(),
+            random.nextLong(),
+            offset(),
+            size(0),
+            flag,
+            random.nextBoolean());
       case 4:
         return new KvQuery.ListRecords(slots(), offset(), size(0), flag);
       case 5:
@@ -81,7 +93,9 @@ final class KvValues {
 
   private KvQuery ofNames() {
     RecordId of = id(anyKind());
-    switch (random.nextInt(3)) {
+    switch (random.nextInt(4)) {
+      case 3:
+        return new KvQuery.RankOf(table(), of.name(), random.nextBoolean());
       case 0:
         return new KvQuery.CountTables(bytes(0, 70), size(1));
       case 1:
@@ -147,7 +161,7 @@ final class KvValues {
 
   private KvResult resultOfMany() {
     boolean end = random.nextBoolean();
-    switch (random.nextInt(6)) {
+    switch (random.nextInt(8)) {
       case 0:
         List<Listed> records =
             listOf(() -> new Listed(id(anyKind()), version(), optional(() -> bytes(0, 30))));
@@ -160,6 +174,10 @@ final class KvValues {
         return new KvResult.Range(listOf(this::ranged), optional(() -> bytes(0, 60)));
       case 4:
         return new KvResult.RangeCount(random.nextLong(), optional(() -> bytes(0, 60)));
+      case 5:
+        return new KvResult.Removed(size(0), optional(() -> bytes(0, 60)), offset());
+      case 6:
+        return new KvResult.Rank(offset(), version());
       default:
         return new KvResult.Tables(
             listOf(() -> new TableStats(anyTablesKind(), table(), figures())), end);

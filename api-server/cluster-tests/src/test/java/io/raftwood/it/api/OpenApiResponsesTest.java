@@ -65,6 +65,20 @@ class OpenApiResponsesTest {
       /zismember?tb=oa:z m
       /zrangebyrank?tb=oa:z&offset=0&size=9
       /zrangebyscore?tb=oa:z&min=0&max=9&offset=0&size=9&noval=false
+      /zrevrangebyrank?tb=oa:z&offset=0&size=9
+      /zrevrangebyscore?tb=oa:z&min=0&max=9&offset=0&size=9&noval=false
+      /zrank?tb=oa:z&reverse=true m
+      /expire?key=oa:1&expires-in=600&if-none=true
+      /persist?key=oa:1
+      /persist?key=oa:1 => no-expiry
+      /hexpire?tb=oa:h&key=a&expires-in=600
+      /hpersist?tb=oa:h&key=a
+      /sexpire?tb=oa:s&expires-in=600 m
+      /spersist?tb=oa:s m
+      /zexpire?tb=oa:z&expires-in=600 m
+      /zpersist?tb=oa:z m
+      /delrange?tb=oa:h&prefix=none
+      /delrange tb=oa:h&from=x&to=y
       /cache/put?key=oa one
       /cache/append?key=oa two
       /cache/expire?key=oa&ttl=600

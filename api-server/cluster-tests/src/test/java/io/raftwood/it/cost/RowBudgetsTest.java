@@ -6,7 +6,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
+import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
@@ -81,6 +83,10 @@ class RowBudgetsTest {
       6  0  5  /hset new
       9  2  7  /zadd old
       8  1  6  /zadd new
+      3  0  2  /expire old
+      5  2  0  /zrank m150
+      6  3  0  /zrevrange 20
+      10  1 10  /delrange h
       5  0  3  /insert new
       1  1  0  /seek m100
       """;
@@ -141,6 +147,14 @@ class RowBudgetsTest {
           store(
               new KvCommand.SetScore(
                   RecordId.scored(Bytes.utf8("z"), name), KvCommand.ScoreChange.ADD, 1, 0, 0));
+      case "/expire" -> store(new KvCommand.Expire(RecordId.key(name), 60, false, 0));
+      case "/zrank" ->
+          assertThat(group.query(new KvQuery.RankOf(Bytes.utf8("z"), name, true)))
+              .isInstanceOf(KvResult.Rank.class);
+      case "/zrevrange" ->
+          group.query(
+              new KvQuery.RangeByRank(Bytes.utf8("z"), Long.parseLong(words[1]), 10, true, true));
+      case "/delrange" -> group.apply(new KvCommand.DeleteRange(name, NameRange.ALL, 1000, false));
       case "/insert" -> {
         TreeCommand insert = new TreeCommand.Insert(TREE, name, VALUE, Optional.of(Fanout.DEFAULT));
         Bytes result = group.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(insert)));

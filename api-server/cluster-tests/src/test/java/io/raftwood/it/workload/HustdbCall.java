@@ -3,6 +3,7 @@ package io.raftwood.it.workload;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 
@@ -113,6 +114,27 @@ record HustdbCall(String method, String target, byte[] body) {
     }
 
     @Override
+    public HustdbCall expire(KvCommand.Expire command) {
+      String path = "/" + letter(command.id().kind());
+      String version = conditions(command.expectedVersion(), 0);
+      return command.seconds() == 0
+          ? named(path + "persist", command.id(), version)
+          : named(
+              path + "expire",
+              command.id(),
+              version + "&expires-in=" + command.seconds() + "&if-none=" + command.ifNone());
+    }
+
+    @Override
+    public HustdbCall deleteRange(KvCommand.DeleteRange command) {
+      NameRange names = command.names();
+      String table = command.table().isEmpty() ? "" : "&tb=" + command.table().toUtf8();
+      String from = names.from().isEmpty() ? "" : "&from=" + encoded(names.from());
+      String bounds = from + names.to().map(to -> "&to=" + encoded(to)).orElse("");
+      return new HustdbCall("POST", "/delrange?all=" + bounds.isEmpty() + table + bounds, NO_BODY);
+    }
+
+    @Override
     public HustdbCall purgeExpired(KvCommand.PurgeExpired command) {
       throw new IllegalArgumentException("no client asks for a purge");
     }
@@ -150,13 +172,29 @@ record HustdbCall(String method, String target, byte[] body) {
 
     @Override
     public HustdbCall rangeByRank(KvQuery.RangeByRank query) {
-      return range("/zrangebyrank", query.table(), "", query.offset(), query.size());
+      return range(
+          query.reverse() ? "/zrevrangebyrank" : "/zrangebyrank",
+          query.table(),
+          "",
+          query.offset(),
+          query.size());
     }
 
     @Override
     public HustdbCall rangeByScore(KvQuery.RangeByScore query) {
       String bounds = "&min=" + query.min() + "&max=" + query.max();
-      return range("/zrangebyscore", query.table(), bounds, query.offset(), query.size());
+      return range(
+          query.reverse() ? "/zrevrangebyscore" : "/zrangebyscore",
+          query.table(),
+          bounds,
+          query.offset(),
+          query.size());
+    }
+
+    @Override
+    public HustdbCall rankOf(KvQuery.RankOf query) {
+      return named(
+          "/zrank", RecordId.scored(query.table(), query.member()), "&reverse=" + query.reverse());
     }
 
     private static HustdbCall range(

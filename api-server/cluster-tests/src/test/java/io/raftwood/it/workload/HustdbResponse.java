@@ -142,6 +142,35 @@ record HustdbResponse(int status, Map<String, String> headers, String body) {
     }
 
     @Override
+    public HustdbResponse removed(KvResult.Removed result) {
+      return plain(
+          200,
+          "{\"deleted\":" + result.count() + ",\"cursor\":null}",
+          "content-type",
+          "application/json");
+    }
+
+    @Override
+    public HustdbResponse spread(KvResult.Spread result) {
+      throw new AssertionError("the model has no groups");
+    }
+
+    @Override
+    public HustdbResponse crowded(KvResult.Crowded result) {
+      throw new AssertionError("the model has no budget");
+    }
+
+    @Override
+    public HustdbResponse noExpiry(KvResult.NoExpiry result) {
+      return plain(404, "", "error", "no-expiry");
+    }
+
+    @Override
+    public HustdbResponse rank(KvResult.Rank result) {
+      return ok(result.version(), Long.toString(result.rank()));
+    }
+
+    @Override
     public HustdbResponse wrongKind(KvResult.WrongKind result) {
       return refused("wrong-kind");
     }

@@ -64,9 +64,9 @@ public record LimitedClient(
       return OptionalInt.empty();
     }
     DatabasePayload call = DatabasePayload.decode(payload);
-    boolean removes =
-        records ? KvCommandCodec.removes(call.inner()) : TreeCommandCodec.removes(call.inner());
-    return !removes && gate.isFull(call.database())
+    boolean grows =
+        records ? KvCommandCodec.grows(call.inner()) : !TreeCommandCodec.removes(call.inner());
+    return grows && gate.isFull(call.database())
         ? OptionalInt.of(call.database())
         : OptionalInt.empty();
   }

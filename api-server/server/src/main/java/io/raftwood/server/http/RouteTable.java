@@ -46,11 +46,13 @@ import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.http.hustdb.CompareHandler;
+import io.raftwood.server.http.hustdb.ExpiryHandler;
 import io.raftwood.server.http.hustdb.FlushHandler;
 import io.raftwood.server.http.hustdb.HashHandler;
 import io.raftwood.server.http.hustdb.InfoHandler;
 import io.raftwood.server.http.hustdb.KvHandler;
 import io.raftwood.server.http.hustdb.PeerHandler;
+import io.raftwood.server.http.hustdb.RangeDeleteHandler;
 import io.raftwood.server.http.hustdb.RangeHandler;
 import io.raftwood.server.http.hustdb.RecordRequests;
 import io.raftwood.server.http.hustdb.ScanHandler;
@@ -135,6 +137,8 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
         new SetHandler(requests).routes(),
         new SortedSetHandler(requests).routes(),
         new ScoreRangeHandler(requests).routes(),
+        new ExpiryHandler(requests).routes(),
+        new RangeDeleteHandler(own.records(), own.groups(), settings).routes(),
         new CompareHandler(own.compare(), requests).routes(),
         new PeerHandler(own.groups(), shared.longReads(), settings.dialect()).routes(),
         new ScanHandler(own.groups(), shared.longReads(), settings).routes(),

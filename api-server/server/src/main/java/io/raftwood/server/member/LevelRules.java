@@ -3,6 +3,7 @@ package io.raftwood.server.member;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.cluster.CacheRoster;
+import io.raftwood.kv.KvResultCodec;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
@@ -55,11 +56,12 @@ record LevelRules(
         : Optional.empty();
   }
 
-  /**
-   * A Redis connection resends by itself, with new retry keys; records and trees need no budget.
-   */
+  /** A Redis connection resends by itself, with new retry keys. */
   @Override
   public boolean resends(Command command, Bytes result) {
+    if (command.family() == Family.KV.id() || command.family() == Family.DATABASE_KV.id()) {
+      return result.equals(KvResultCodec.CROWDED);
+    }
     return command.family() == Family.CACHE.id() && result.equals(CacheResultCodec.CROWDED);
   }
 

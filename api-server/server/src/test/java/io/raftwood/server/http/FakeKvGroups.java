@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
@@ -51,6 +52,12 @@ final class FakeKvGroups implements KvGroups {
       String group, KvQuery query, RequestOptions options) {
     threads.add(Thread.currentThread().getName());
     return store.query(query, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<KvResult>> execute(
+      String group, KvCommand command, RequestOptions options) {
+    return store.execute(command, options);
   }
 
   @Override

@@ -85,6 +85,21 @@ public final class KvMachine implements TransactionalMachine {
   }
 
   @Override
+  public boolean isCrowded(Bytes result) {
+    return result.equals(KvResultCodec.CROWDED);
+  }
+
+  @Override
+  public int commandLevel(Bytes command) {
+    return KvCommandCodec.level(command);
+  }
+
+  @Override
+  public int queryLevel(Bytes query) {
+    return KvQueryCodec.level(query);
+  }
+
+  @Override
   public Bytes query(QueryContext context, Bytes query) {
     if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
       // So few reads are cheaper than a snapshot.
@@ -148,12 +163,14 @@ public final class KvMachine implements TransactionalMachine {
   public boolean isRefusal(Bytes command, Bytes result) {
     KvResult said = KvResultCodec.decode(result);
     if (said instanceof KvResult.Absent) {
-      return KvCommandCodec.decode(command) instanceof KvCommand.Delete delete
-          && delete.expectedVersion() != 0;
+      return !(KvCommandCodec.decode(command) instanceof KvCommand.Delete delete)
+          || delete.expectedVersion() != 0;
     }
     return said instanceof KvResult.VersionMismatch
         || said instanceof KvResult.WrongKind
         || said instanceof KvResult.AboveLimit
+        || said instanceof KvResult.Spread
+        || said instanceof KvResult.PageTooLarge
         || said instanceof KvResult.NotANumber
         || said instanceof KvResult.OutOfRange;
   }

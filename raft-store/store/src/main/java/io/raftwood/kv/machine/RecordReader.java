@@ -69,6 +69,14 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
   }
 
   @Override
+  public KvResult rankOf(KvQuery.RankOf query) {
+    RecordId id = RecordId.scored(query.table(), query.member());
+    return live(id)
+        .map(row -> new SortedSetPages(context).rank(query, row))
+        .orElseGet(() -> absent(id));
+  }
+
+  @Override
   public KvResult listRecords(KvQuery.ListRecords query) {
     return new RecordPages(context).listRecords(query);
   }

@@ -18,6 +18,7 @@ import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.SharedMark;
 import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.level.Feature;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.ApplyContext;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -169,9 +170,7 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     StoredRecord record = stored(command.id(), command.expectedVersion());
     long current = liveVersion(record);
     if (current == 0) {
-      boolean other =
-          isOtherKind(command.id(), record) || isInTheWay(objectInPlaceOf(command.id(), record));
-      return other ? new KvResult.WrongKind() : new KvResult.Absent();
+      return absent(command.id(), record);
     }
     if (command.expectedVersion() != 0 && command.expectedVersion() != current) {
       return new KvResult.VersionMismatch(current);
@@ -180,6 +179,54 @@ record RecordWriter(ApplyContext context, IntConsumer expired)
     record.remove();
     record.report(EventName.DEL);
     return new KvResult.Deleted(current);
+  }
+
+  @Override
+  public KvResult expire(KvCommand.Expire command) {
+    RecordId id = command.id();
+    StoredRecord summary = StoredRecord.withoutValue(context, id);
+    Optional<RecordRow> live = summary.liveAt(context.clockMillis());
+    if (live.isEmpty()) {
+      return absent(id, summary);
+    }
+    long current = live.get().version();
+    if (command.expectedVersion() != 0 && command.expectedVersion() != current) {
+      return new KvResult.VersionMismatch(current);
+    }
+    if (live.get().expiryMillis() == 0 && command.seconds() == 0) {
+      return new KvResult.NoExpiry();
+    }
+    return live.get().expiryMillis() != 0 && command.ifNone()
+        ? new KvResult.Stored(current)
+        : rewrite(id, live.get(), command.seconds());
+  }
+
+  /** The expiry shares a row with the value, which the command does not carry. */
+  private KvResult rewrite(RecordId id, RecordRow summary, long seconds) {
+    if (!context.budget().isLeft()) {
+      return new KvResult.Crowded();
+    }
+    context.budget().take(summary.valueLength());
+    MemoryMeter.useValue(summary.valueLength());
+    StoredRecord record = new StoredRecord(context, id);
+    long version = KvLimits.versionAfter(summary.version());
+    long expiry = Ttl.after(seconds).expiryMillis(context.clockMillis(), 0);
+    markIfKey(id);
+    record.write(
+        RecordRow.of(version, context.revision(), expiry, record.row().orElseThrow().value()),
+        (_, _) -> {});
+    record.report(seconds == 0 ? EventName.PERSIST : EventName.EXPIRE);
+    return new KvResult.Stored(version);
+  }
+
+  private KvResult absent(RecordId id, StoredRecord record) {
+    boolean other = isOtherKind(id, record) || isInTheWay(objectInPlaceOf(id, record));
+    return other ? new KvResult.WrongKind() : new KvResult.Absent();
+  }
+
+  @Override
+  public KvResult deleteRange(KvCommand.DeleteRange command) {
+    return new RangeRemoval(context, expired).run(command);
   }
 
   @Override

@@ -9,9 +9,11 @@ import io.raftwood.kv.row.Catalogue;
 import io.raftwood.kv.row.Catalogues;
 import io.raftwood.kv.row.RecordRow;
 import io.raftwood.kv.row.ScoreIndex;
+import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /** Pages of sorted sets, in the order of the scores; O(log n + page) steps anywhere. */
@@ -20,7 +22,9 @@ record SortedSetPages(QueryContext context) {
     return refusal(query.table())
         .orElseGet(() -> {
           PageCollector walk = walk(query.offset(), query.size(), query.withScores());
-          return pageFrom(walk, query.table(), 0, Long.MAX_VALUE);
+          return query.reverse()
+              ? descending(walk, query.table(), Long.MIN_VALUE, Long.MAX_VALUE)
+              : pageFrom(walk, query.table(), 0, Long.MAX_VALUE);
         });
   }
 
@@ -28,14 +32,37 @@ record SortedSetPages(QueryContext context) {
     return refusal(query.table())
         .orElseGet(() -> {
           PageCollector walk = walk(query.offset(), query.size(), query.withScores());
+          if (query.reverse()) {
+            return descending(walk, query.table(), query.min(), query.max());
+          }
           ScoreIndex index = new ScoreIndex(query.table());
           if (query.offset() == 0) {
             StorageCursor rows = index.fromScore(context.view(), query.min());
-            return page(walk, index, rows, query.max(), () -> 0);
+            return page(walk, index, rows, score -> score <= query.max(), () -> 0);
           }
           long first = index.rank(context.view(), query.min());
           return pageFrom(walk, query.table(), first, query.max());
         });
+  }
+
+  KvResult rank(KvQuery.RankOf query, RecordRow row) {
+    long rank =
+        new ScoreIndex(query.table())
+            .rank(context.view(), StoredRecord.scoreOf(row), query.member());
+    return new KvResult.Rank(
+        query.reverse() ? behind(query.table(), Long.MAX_VALUE) - 1 - rank : rank, row.version());
+  }
+
+  private KvResult descending(PageCollector walk, Bytes table, long min, long max) {
+    ScoreIndex index = new ScoreIndex(table);
+    long end = behind(table, max);
+    StorageCursor rows = index.below(context.view(), Math.max(0, end - walk.toSkip()));
+    return page(
+        walk,
+        index,
+        rows,
+        score -> score >= min,
+        () -> Math.max(0, end - index.rank(context.view(), min)));
   }
 
   private PageCollector walk(long offset, int size, boolean withScores) {
@@ -56,7 +83,8 @@ record SortedSetPages(QueryContext context) {
   private KvResult pageFrom(PageCollector walk, Bytes table, long first, long max) {
     ScoreIndex index = new ScoreIndex(table);
     StorageCursor rows = index.from(context.view(), first + walk.toSkip());
-    return page(walk, index, rows, max, () -> Math.max(0, behind(table, max) - first));
+    return page(
+        walk, index, rows, score -> score <= max, () -> Math.max(0, behind(table, max) - first));
   }
 
   /**
@@ -66,16 +94,20 @@ record SortedSetPages(QueryContext context) {
    *     through the index
    */
   private KvResult page(
-      PageCollector walk, ScoreIndex index, StorageCursor rows, long max, LongSupplier length) {
+      PageCollector walk,
+      ScoreIndex index,
+      StorageCursor rows,
+      LongPredicate listed,
+      LongSupplier length) {
     try (rows) {
-      boolean more = rows.next() && index.score(rows.key()) <= max;
+      boolean more = rows.next() && listed.test(index.score(rows.key()));
       walk.skip(more ? walk.toSkip() : length.getAsLong());
       while (more) {
         RecordId id = RecordId.scored(index.table(), index.member(rows.key()));
         if (walk.isFull() || !walk.take(rows.key(), id, new RecordRow(rows.value()))) {
           return walk.page(false);
         }
-        more = rows.next() && index.score(rows.key()) <= max;
+        more = rows.next() && listed.test(index.score(rows.key()));
       }
     }
     return walk.page(true);

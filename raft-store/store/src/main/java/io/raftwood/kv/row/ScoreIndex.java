@@ -65,7 +65,20 @@ public final class ScoreIndex {
 
   /** The number of members with a score below {@code score}. */
   public long rank(StorageView view, long score) {
-    return levels.rank(view, place(score, Bytes.EMPTY));
+    return rank(view, score, Bytes.EMPTY);
+  }
+
+  /** The number of members before {@code member}, which has {@code score}. */
+  public long rank(StorageView view, long score, Bytes member) {
+    return levels.rank(view, place(score, member));
+  }
+
+  /** The members below {@code rank}, descending. */
+  public StorageCursor below(StorageView view, long rank) {
+    try (StorageCursor rest = from(view, rank)) {
+      return view.scanBackward(
+          rest.next() ? KeyRange.of(prefix, rest.key()) : KeyRange.prefix(prefix));
+    }
   }
 
   /** The members from {@code rank} (0 = the lowest score) on, ascending. */

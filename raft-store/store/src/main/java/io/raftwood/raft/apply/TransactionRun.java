@@ -6,6 +6,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.level.LevelLimits;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.TransactionMemory;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
@@ -140,7 +141,7 @@ final class TransactionRun {
   }
 
   private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {
-    boolean alone = budget.isWhole();
+    boolean alone = budget.isWhole() && budget.isLeft();
     List<Step> steps = unmet == 0 ? transaction.then() : transaction.otherwise();
     List<Bytes> results = new ArrayList<>(steps.size());
     int most = Math.min(bytesMax, transaction.resultsBytesMax());
@@ -167,9 +168,9 @@ final class TransactionRun {
     return new TransactionResult.Done(unmet, results);
   }
 
-  /** A small transaction has one command that needs budget, and that command's result says so. */
+  /** A small transaction of Redis has one command, whose own result says that it was crowded. */
   private boolean isCrowded(Transaction transaction, Step step, Bytes result) {
-    return transaction.size() == Transaction.Size.LARGE
+    return (transaction.size() == Transaction.Size.LARGE || step.family() != Family.REDIS.id())
         && step.writes()
         && machine(step.family()).isCrowded(result);
   }

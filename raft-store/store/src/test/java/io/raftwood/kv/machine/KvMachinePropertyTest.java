@@ -78,6 +78,8 @@ class KvMachinePropertyTest {
     run(request(new KvCommand.Put(id, Bytes.wrap(new byte[100_000]), 0, 0)));
     assertUnread(request(new KvCommand.Put(id, one, 0, 2)), KvResult.VersionMismatch.class);
     assertUnread(request(new KvCommand.Delete(id, 2)), KvResult.VersionMismatch.class);
+    assertUnread(request(new KvCommand.Expire(id, 5, false, 2)), KvResult.VersionMismatch.class);
+    assertUnread(request(new KvCommand.Expire(id, 0, false, 0)), KvResult.NoExpiry.class);
     assertUnread(request(new KvQuery.Exist(id)), KvResult.Exists.class);
     if (kind.inTable()) {
       assertUnread(request(new KvCommand.Increment(id, 1, 0, 0)), KvResult.NotANumber.class);
@@ -151,6 +153,8 @@ class KvMachinePropertyTest {
       records += purge.limit();
     } else if (command instanceof KvCommand.MoveRecords move) {
       records += move.limit();
+    } else if (command instanceof KvCommand.DeleteRange range) {
+      records += range.limit();
     }
     return Request.command(command, Family.KV.id(), KvCommandCodec.encode(command), records);
   }

@@ -89,9 +89,17 @@ final class OpenTransaction {
     if (refusal.isPresent() && refusal.get().outcome() == Outcome.NOT_READY) {
       throw new RequestRefusedException(Outcome.NOT_READY, "");
     }
+    refusal.ifPresent(reply -> refuseIfApart(line, reply));
     if (refusal.isPresent() || parts.parts().size() != calls.size()) {
       String why = refusal.map(reply -> error(line, reply)).orElse("it cannot be one of several");
       throw BatchFormat.malformed(line.call().number(), why);
+    }
+  }
+
+  /** A single line can have records in several groups, too. */
+  private void refuseIfApart(TransactionLine line, Reply refusal) {
+    if (refusal.outcome() == Outcome.NOT_ATOMIC) {
+      throw BatchHandler.apart(call, "line " + line.call().number() + ": " + refusal.detail());
     }
   }
 
@@ -218,6 +226,7 @@ final class OpenTransaction {
     if (result instanceof TransactionResult.Refused refused) {
       int line = at(branch(refused.unmet())).get(refused.step() - 1);
       Reply refusal = reply(line, refused.result(), ended.appliedIndex());
+      refuseIfApart(lines.get(line), refusal);
       return Reply.of(
           Outcome.CALL_REFUSED,
           "line " + lines.get(line).call().number() + ": " + error(lines.get(line), refusal));

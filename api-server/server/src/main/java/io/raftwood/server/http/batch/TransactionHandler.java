@@ -30,6 +30,7 @@ public final class TransactionHandler {
           OutcomeGroup.PUT,
           OutcomeGroup.DEL,
           OutcomeGroup.INCR,
+          OutcomeGroup.BATCH,
           OutcomeGroup.TREE,
           OutcomeGroup.TREE_READ);
 

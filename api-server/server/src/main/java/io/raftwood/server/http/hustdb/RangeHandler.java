@@ -115,8 +115,8 @@ public final class RangeHandler {
   }
 
   private Asked asked(int database, RawQuery query, boolean counts) {
-    Bytes table = table(query);
-    NameRange names = names(query);
+    Bytes table = RangeParameters.table(query);
+    NameRange names = RangeParameters.names(query);
     boolean reverse = parameters.flag(query, "reverse", false);
     ByteWriter selection = new ByteWriter().u8(counts ? 1 : 0).u8(reverse ? 1 : 0);
     selection.sized(names.from()).sized(names.to().orElse(Bytes.EMPTY));
@@ -139,29 +139,8 @@ public final class RangeHandler {
     return parameters
         .decoded(query, "separator", Folders.SEPARATOR_BYTES_MAX)
         .map(separator ->
-            new Folders(name(query, "prefix").map(Bytes::length).orElse(0), separator));
-  }
-
-  private Bytes table(RawQuery query) {
-    Optional<Bytes> table = parameters.decoded(query, "tb", KvLimits.TABLE_BYTES_MAX);
-    if (table.isPresent() && !KvLimits.isTable(table.get().toUtf8())) {
-      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "tb");
-    }
-    return table.orElse(Bytes.EMPTY);
-  }
-
-  private NameRange names(RawQuery query) {
-    Bytes from = name(query, "from").orElse(Bytes.EMPTY);
-    Optional<Bytes> to = name(query, "to");
-    if (to.isPresent() && from.compareTo(to.get()) > 0) {
-      throw new RequestRefusedException(Outcome.EMPTY_RANGE, "from");
-    }
-    NameRange between = new NameRange(from, to);
-    return name(query, "prefix").map(NameRange::prefix).map(between::intersect).orElse(between);
-  }
-
-  private Optional<Bytes> name(RawQuery query, String parameter) {
-    return parameters.decoded(query, parameter, KvLimits.MEMBER_BYTES_MAX);
+            new Folders(
+                RangeParameters.name(query, "prefix").map(Bytes::length).orElse(0), separator));
   }
 
   private int limit(RawQuery query) {

@@ -7,6 +7,8 @@ import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.scan.ClusterRangeScan.Named;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.http.call.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,12 @@ final class RangeJson {
   /** A number of records; {@code cursor} is JSON. */
   static Bytes count(long count, String cursor) {
     return Bytes.utf8("{\"count\":" + count + ",\"cursor\":" + cursor + "}");
+  }
+
+  /** The response of {@code delrange}; {@code cursor} is JSON. */
+  static Reply deleted(long count, String cursor) {
+    Bytes json = Bytes.utf8("{\"deleted\":" + count + ",\"cursor\":" + cursor + "}");
+    return Reply.body(Outcome.OK, json, "application/json");
   }
 
   /** The size of a record's JSON, with its comma and its closing brace. */

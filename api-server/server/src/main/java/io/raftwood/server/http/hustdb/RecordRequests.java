@@ -44,12 +44,26 @@ public final class RecordRequests {
   /** Requests to {@code store}; {@code sync} knows which replicas lag. */
   public RecordRequests(
       KvStore store, Transactions transactions, SyncStatus sync, HttpSettings settings) {
-    this.store = store;
-    this.conditional = new ConditionalWrites(store, transactions);
+    this(
+        new ConditionalWrites(store, transactions),
+        sync,
+        settings.dialect(),
+        settings.limits().keyBytesMax());
+  }
+
+  private RecordRequests(
+      ConditionalWrites conditional, SyncStatus sync, HustdbDialect dialect, int keyBytesMax) {
+    this.store = conditional.store();
+    this.conditional = conditional;
     this.sync = sync;
-    this.dialect = settings.dialect();
+    this.dialect = dialect;
     this.parameters = new RequestParameters(dialect);
-    this.keyBytesMax = settings.limits().keyBytesMax();
+    this.keyBytesMax = keyBytesMax;
+  }
+
+  /** For the endpoints that hustdb lacks: no mode lets them ignore a malformed guard. */
+  RecordRequests inDefaultDialect() {
+    return new RecordRequests(conditional, sync, HustdbDialect.DEFAULT, keyBytesMax);
   }
 
   HustdbDialect dialect() {
@@ -180,7 +194,18 @@ public final class RecordRequests {
 
   /** Queries the store with the requested {@code consistency}, and responds. */
   void read(ApiExchange call, KvQuery query) {
-    RequestOptions options = parameters.readOptions(call);
+    read(call, query, parameters.readOptions(call));
+  }
+
+  /** Like {@link #read}, for an endpoint that hustdb lacks: it is never stale unless asked to. */
+  void readFresh(ApiExchange call, KvQuery query) {
+    read(
+        call,
+        query,
+        RequestParameters.readOptions(call, parameters.consistency(call.query()), call.executor()));
+  }
+
+  private void read(ApiExchange call, KvQuery query, RequestOptions options) {
     Preconditions wanted = call.preconditions();
     call.respondWhen(
         store.query(query, options),

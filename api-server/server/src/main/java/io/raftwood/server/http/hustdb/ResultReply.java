@@ -79,6 +79,31 @@ final class ResultReply implements KvResult.Handler<Reply> {
   }
 
   @Override
+  public Reply removed(KvResult.Removed result) {
+    return RangeJson.deleted(result.count(), "null");
+  }
+
+  @Override
+  public Reply spread(KvResult.Spread result) {
+    return Reply.of(Outcome.NOT_ATOMIC, "the range is not in one group");
+  }
+
+  @Override
+  public Reply crowded(KvResult.Crowded result) {
+    return Reply.of(Outcome.OVERLOADED);
+  }
+
+  @Override
+  public Reply noExpiry(KvResult.NoExpiry result) {
+    return Reply.of(Outcome.NO_EXPIRY);
+  }
+
+  @Override
+  public Reply rank(KvResult.Rank result) {
+    return Reply.value(result.version(), Bytes.utf8(Long.toString(result.rank())));
+  }
+
+  @Override
   public Reply purged(KvResult.Purged result) {
     throw notForClients(result);
   }

@@ -26,7 +26,7 @@ public final class SetHandler {
         post("srem", OutcomeGroup.PUT, this::remove));
   }
 
-  private static Route post(String path, OutcomeGroup family, Consumer<ApiExchange> handler) {
+  static Route post(String path, OutcomeGroup family, Consumer<ApiExchange> handler) {
     return new Route("/" + path, path, family, true, "POST", handler);
   }
 
