@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
       "  raftwood kv hash get user:1 name",
       "  raftwood kv hash incr user:1 visits       adds 1 and prints the result",
       "  raftwood kv hash list user:1 --values",
+      "  raftwood kv hash del user:1 --all         the whole hash, after confirmation",
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
@@ -86,12 +87,13 @@ final class HashCommand extends RecordCommands {
           "Deletes FIELD and prints the version that it had. Exit code 7 if it does not exist.")
   int del(
       @Mixin ChangeOptions options,
-      @Mixin PrefixOptions many,
+      @Mixin RangeOptions many,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD, arity = "0..1") Optional<String> field) {
     if (many.areGiven(options, field.isPresent())) {
-      Selection all = many.records(options, "fields", TableName.checked(table));
-      return new PrefixDeletion(session(options), all, "hdel", "key").run(many, streams.in());
+      Selection all = many.select(options, "fields", Optional.of(TableName.checked(table)));
+      return new RangeDeletion(session(options), all, RangeDeletion.Calls.HASH)
+          .run(many, streams.in());
     }
     return request(options, "/hdel", table, field.orElse("")).printVersion();
   }
@@ -130,6 +132,30 @@ final class HashCommand extends RecordCommands {
     return request(options.ofIncrement(), "/hincrby", table, IntegerArgument.noOption(field))
         .with("val", IntegerArgument.of("DELTA", delta))
         .printNumber("value");
+  }
+
+  @Command(
+      name = "expire",
+      mixinStandardHelpOptions = true,
+      description =
+          "Sets the time to live of FIELD and prints its version. Exit code 7 if it does not exist.")
+  int expire(
+      @Mixin ExpireOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = FIELD) String field,
+      @Parameters(paramLabel = "TIME", description = TimeToLive.FORM) String time) {
+    return request(options, "/hexpire", table, field).expiring(time).printVersion();
+  }
+
+  @Command(
+      name = "persist",
+      mixinStandardHelpOptions = true,
+      description = {"Removes the time to live of FIELD and prints its version.", NOT_PERSISTED})
+  int persist(
+      @Mixin ChangeOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = FIELD) String field) {
+    return request(options, "/hpersist", table, field).printVersion();
   }
 
   @Command(

@@ -144,19 +144,24 @@ public final class KvCli extends RecordCommands {
       footer = {
         "",
         "  raftwood kv del --prefix session:      all of them, after confirmation",
+        "  raftwood kv del --from log:2025 --to log:2026 --yes",
         "",
         "Exit codes: 7 if any of the keys did not exist, 1 if Redis objects with the prefix stay."
       })
   int del(
       @Mixin ChangeOptions options,
-      @Mixin PrefixOptions many,
+      @Mixin RangeOptions many,
       @Option(
               names = "--objects",
-              description = "With --prefix: also delete Redis objects, such as hashes and lists.")
+              description =
+                  "With --prefix or --all: also delete Redis objects, such as hashes and lists.")
           boolean objects,
       @Parameters(paramLabel = KEY, arity = "0..*") List<String> given) {
     // picocli passes null for an empty list.
     List<String> keys = given == null ? List.of() : given;
+    if (objects && many.hasEnds()) {
+      throw CommandFailedException.usage("--objects takes no --from or --to");
+    }
     if (many.areGiven(options, !keys.isEmpty())) {
       return deleteAll(options, many, objects);
     }
@@ -167,7 +172,7 @@ public final class KvCli extends RecordCommands {
               + "' deletes one object");
     }
     if (keys.isEmpty()) {
-      throw CommandFailedException.usage("give a KEY, or --prefix P");
+      throw CommandFailedException.usage("give a KEY, or --prefix P, --from, --to or --all");
     }
     if (keys.size() > 1) {
       options.requireCommon();
@@ -177,11 +182,15 @@ public final class KvCli extends RecordCommands {
     return new Deletion(session(options)).of(names);
   }
 
-  private int deleteAll(ChangeOptions options, PrefixOptions many, boolean objects) {
+  private int deleteAll(ChangeOptions options, RangeOptions many, boolean objects) {
     KvSession session = session(options);
-    PrefixDeletion records = new PrefixDeletion(session, many.keys(options), "del", "key");
+    Selection selection = many.select(options, "keys", Optional.empty());
+    RangeDeletion records = new RangeDeletion(session, selection, RangeDeletion.Calls.KEYS);
+    if (many.hasEnds()) {
+      return records.run(many, streams.in());
+    }
     RedisKeys keys = new RedisKeys(session::send, session.database());
-    Bytes pattern = RedisKeys.beginningWith(many.start(options));
+    Bytes pattern = RedisKeys.beginningWith(selection.bounds().getOrDefault("prefix", Bytes.EMPTY));
     if (objects) {
       return records.run(
           many,
@@ -221,6 +230,26 @@ public final class KvCli extends RecordCommands {
       remarks.whatIs(name).ifPresent(text -> session.warn("raftwood: " + text));
     }
     return exitCode;
+  }
+
+  @Command(
+      name = "expire",
+      mixinStandardHelpOptions = true,
+      description =
+          "Sets the time to live of KEY and prints its version. Exit code 7 if it does not exist.")
+  int expire(
+      @Mixin ExpireOptions options,
+      @Parameters(paramLabel = KEY) String key,
+      @Parameters(paramLabel = "TIME", description = TimeToLive.FORM) String time) {
+    return send(options, "/expire", key, request -> request.expiring(time).printVersion());
+  }
+
+  @Command(
+      name = "persist",
+      mixinStandardHelpOptions = true,
+      description = {"Removes the time to live of KEY and prints its version.", NOT_PERSISTED})
+  int persist(@Mixin ChangeOptions options, @Parameters(paramLabel = KEY) String key) {
+    return send(options, "/persist", key, RecordRequest::printVersion);
   }
 
   @Command(

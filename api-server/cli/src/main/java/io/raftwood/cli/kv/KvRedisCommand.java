@@ -11,6 +11,7 @@ import io.raftwood.cli.text.Cell;
 import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.redis.RedisReply;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -173,8 +174,10 @@ final class KvRedisCommand extends RecordCommands {
       long count = keys.count(pattern, "");
       many.confirm(
           session,
-          count,
-          KvTarget.keysWith(many.start(options)).in(session.database()).text(),
+          () -> count,
+          KvTarget.range("keys", Optional.empty(), Map.of("prefix", many.start(options)))
+              .in(session.database())
+              .text(),
           streams.in());
       return session.total("deleted", count == 0 ? 0 : keys.deleteAll(pattern, ""));
     }

@@ -70,9 +70,9 @@ final class KvRefusals implements ApiRefusals {
   private static String text(ApiRequest request, ApiResponse reply, String token, String detail) {
     switch (token) {
       case "wrong-kind":
-        return "the table holds records of another kind; '"
-            + request.target().command("raftwood kv stat --tables")
-            + "' shows kinds";
+        return wrongKind(request.target());
+      case "no-expiry":
+        return "it has no time to live, nothing was changed";
       case "not-a-number":
         return "the value is not an integer, nothing was changed; check it with '"
             + request.target().reading()
@@ -89,6 +89,12 @@ final class KvRefusals implements ApiRefusals {
       default:
         return ApiRefusals.ofData(request, reply);
     }
+  }
+
+  static String wrongKind(Target target) {
+    return "the table holds records of another kind; '"
+        + target.command("raftwood kv stat --tables")
+        + "' shows kinds";
   }
 
   /** Adds the limit for a key; for the request line, the node's detail already states it. */

@@ -2,11 +2,16 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.Target;
+import java.util.Map;
+import java.util.Optional;
 
 /** The {@link Target}s of requests on records. */
 final class KvTarget {
   /** The cluster as a whole. */
   static final Target CLUSTER = new Target("the cluster", "raftwood kv stat", "raftwood kv stat");
+
+  private static final Map<String, String> BOUNDS =
+      Map.of("prefix", " that begin with ", "from", " from ", "to", " before ");
 
   private KvTarget() {}
 
@@ -49,17 +54,20 @@ final class KvTarget {
         "raftwood kv zset range " + table + " --rank 0:10");
   }
 
-  /** All keys that begin with {@code prefix}. */
-  static Target keysWith(Bytes prefix) {
-    String list = "raftwood kv keys --prefix " + Target.argument(prefix);
-    return new Target("keys that begin with " + Target.quoted(prefix), list, list);
-  }
-
-  /** A table's records that begin with {@code prefix}; {@code what} is their plural noun. */
-  static Target recordsWith(String what, String table, Bytes prefix) {
-    String stat = "raftwood kv stat " + table;
-    String text = what + " of '" + table + "' that begin with " + Target.quoted(prefix);
-    return new Target(text, stat, stat);
+  /**
+   * The records of {@code table}, or keys, within {@code bounds}; {@code what} is their plural
+   * noun.
+   */
+  static Target range(String what, Optional<String> table, Map<String, Bytes> bounds) {
+    StringBuilder text =
+        new StringBuilder(what + table.map(name -> " of '" + name + "'").orElse(""));
+    StringBuilder keys = new StringBuilder("raftwood kv keys");
+    bounds.forEach((bound, name) -> {
+      text.append(BOUNDS.get(bound)).append(Target.quoted(name));
+      keys.append(" --").append(bound).append(' ').append(Target.argument(name));
+    });
+    String list = table.map(name -> "raftwood kv stat " + name).orElse(keys.toString());
+    return new Target(text.toString(), list, list);
   }
 
   static Target table(String table) {

@@ -6,7 +6,6 @@ import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
 import io.raftwood.cli.text.Cell;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,10 +75,6 @@ final class ListOptions extends ReadOptions {
   }
 
   private Map<String, Bytes> bounds() {
-    Map<String, Bytes> bounds = new HashMap<>();
-    prefix.ifPresent(text -> bounds.put("prefix", bytes("--prefix", text)));
-    from.ifPresent(text -> bounds.put("from", bytes("--from", text)));
-    to.ifPresent(text -> bounds.put("to", bytes("--to", text)));
-    return bounds;
+    return Selection.bounds(this, prefix, from, to);
   }
 }

@@ -16,6 +16,8 @@ abstract class RecordCommands extends CommandGroup {
   static final String FIELD = "FIELD";
   static final String MEMBER = "MEMBER";
   static final String VALUE = "VALUE";
+  static final String NOT_PERSISTED =
+      "Exit codes: 7 if it does not exist, 1 if it has no time to live.";
 
   private static final int VALUE_BYTES_MAX = 32 << 20;
 

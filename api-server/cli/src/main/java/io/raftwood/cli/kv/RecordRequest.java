@@ -25,6 +25,11 @@ record RecordRequest(CommandSession session, ApiRequest request, List<Cell> name
     return new RecordRequest(session, request.with(name, value.toString()), names);
   }
 
+  /** With the argument {@code TIME} as the time to live. */
+  RecordRequest expiring(String time) {
+    return with("expires-in", TimeToLive.seconds("TIME", time));
+  }
+
   RecordRequest withBody(Bytes body) {
     return new RecordRequest(session, request.withBody(body), names);
   }

@@ -2,7 +2,9 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.DataFlags;
 import io.raftwood.cli.client.Target;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -22,14 +24,24 @@ record Selection(
     Map<String, Bytes> bounds,
     boolean reverse,
     UnaryOperator<ApiRequest> fresh) {
-  /** All records whose names begin with {@code prefix}. */
-  static Selection prefix(Target target, Optional<String> table, Bytes prefix) {
-    return new Selection(target, table, Map.of("prefix", prefix), false, request -> request);
+  /** The {@link #bounds} of the options {@code --prefix}, {@code --from} and {@code --to}. */
+  static Map<String, Bytes> bounds(
+      DataFlags options, Optional<String> prefix, Optional<String> from, Optional<String> to) {
+    Map<String, Bytes> bounds = new LinkedHashMap<>();
+    prefix.ifPresent(text -> bounds.put("prefix", options.bytes("--prefix", text)));
+    from.ifPresent(text -> bounds.put("from", options.bytes("--from", text)));
+    to.ifPresent(text -> bounds.put("to", options.bytes("--to", text)));
+    return bounds;
   }
 
-  /** The ordered scan. The bounds go in a form body, as they may not fit in a request line. */
+  /** The ordered scan. */
   ApiRequest inOrder() {
-    ApiRequest request = fresh.apply(ApiRequest.read("/range", target));
+    return addedTo(fresh.apply(ApiRequest.read("/range", target)));
+  }
+
+  /** The bounds go in a form body, as they may not fit in a request line. */
+  ApiRequest addedTo(ApiRequest plain) {
+    ApiRequest request = plain;
     for (Map.Entry<String, Bytes> bound : bounds.entrySet()) {
       request = request.withField(bound.getKey(), bound.getValue());
     }

@@ -54,14 +54,15 @@ final class SetCommand extends RecordCommands {
           "Removes MEMBER and prints the version that it had. Exit code 7 if it does not exist.")
   int remove(
       @Mixin ChangeOptions options,
-      @Mixin PrefixOptions many,
+      @Mixin RangeOptions many,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
           Optional<String> member,
       @Mixin ValueOptions source) {
     if (many.areGiven(options, member.isPresent() || source.hasFile())) {
-      Selection all = many.records(options, "members", TableName.checked(table));
-      return new PrefixDeletion(session(options), all, "srem", "body").run(many, streams.in());
+      Selection all = many.select(options, "members", Optional.of(TableName.checked(table)));
+      return new RangeDeletion(session(options), all, RangeDeletion.Calls.SET)
+          .run(many, streams.in());
     }
     return request(options, "/srem", table, member, source).printVersion();
   }
@@ -97,6 +98,30 @@ final class SetCommand extends RecordCommands {
   }
 
   @Command(
+      name = "expire",
+      mixinStandardHelpOptions = true,
+      description =
+          "Sets the time to live of MEMBER and prints its version. Exit code 7 if it does not exist.")
+  int expire(
+      @Mixin ExpireOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER) String member,
+      @Parameters(paramLabel = "TIME", description = TimeToLive.FORM) String time) {
+    return request(options, "/sexpire", table, member).expiring(time).printVersion();
+  }
+
+  @Command(
+      name = "persist",
+      mixinStandardHelpOptions = true,
+      description = {"Removes the time to live of MEMBER and prints its version.", NOT_PERSISTED})
+  int persist(
+      @Mixin ChangeOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER) String member) {
+    return request(options, "/spersist", table, member).printVersion();
+  }
+
+  @Command(
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the members in byte order.",
@@ -108,6 +133,10 @@ final class SetCommand extends RecordCommands {
         Optional.of(TableName.checked(table)),
         false,
         record -> List.of(Cell.of("member", record.name()), Cell.of("version", record.version())));
+  }
+
+  private RecordRequest request(DataFlags options, String path, String table, String member) {
+    return session(options).request(path, RecordRef.member(table, options.bytes(MEMBER, member)));
   }
 
   private RecordRequest request(

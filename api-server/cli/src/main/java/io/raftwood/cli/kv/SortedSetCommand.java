@@ -34,11 +34,13 @@ import picocli.CommandLine.Parameters;
       "  raftwood kv zset add board ann 60",
       "  raftwood kv zset incr board ann -5",
       "  raftwood kv zset range board --rank 0:10      the ten lowest",
+      "  raftwood kv zset range board --rank 0:10 --reverse     the top ten",
       "  raftwood kv zset range board --score 50:99    all with scores of 50 to 99",
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
 final class SortedSetCommand extends RecordCommands {
+  private static final String REVERSE = "Begin with the highest score, which then has rank 0.";
 
   SortedSetCommand(StandardStreams streams) {
     super(streams, new KvRefusals());
@@ -95,12 +97,13 @@ final class SortedSetCommand extends RecordCommands {
           "Removes MEMBER and prints the version that it had. Exit code 7 if it does not exist.")
   int remove(
       @Mixin ChangeOptions options,
-      @Mixin PrefixOptions many,
+      @Mixin RangeOptions many,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER, arity = "0..1") Optional<String> member) {
     if (many.areGiven(options, member.isPresent())) {
-      Selection all = many.records(options, "members", TableName.checked(table));
-      return new PrefixDeletion(session(options), all, "zrem", "body").run(many, streams.in());
+      Selection all = many.select(options, "members", Optional.of(TableName.checked(table)));
+      return new RangeDeletion(session(options), all, RangeDeletion.Calls.SORTED_SET)
+          .run(many, streams.in());
     }
     return request(options, "/zrem", table, member.orElse("")).printVersion();
   }
@@ -143,6 +146,43 @@ final class SortedSetCommand extends RecordCommands {
   }
 
   @Command(
+      name = "expire",
+      mixinStandardHelpOptions = true,
+      description =
+          "Sets the time to live of MEMBER and prints its version. Exit code 7 if it does not exist.")
+  int expire(
+      @Mixin ExpireOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER) String member,
+      @Parameters(paramLabel = "TIME", description = TimeToLive.FORM) String time) {
+    return request(options, "/zexpire", table, member).expiring(time).printVersion();
+  }
+
+  @Command(
+      name = "persist",
+      mixinStandardHelpOptions = true,
+      description = {"Removes the time to live of MEMBER and prints its version.", NOT_PERSISTED})
+  int persist(
+      @Mixin ChangeOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER) String member) {
+    return request(options, "/zpersist", table, member).printVersion();
+  }
+
+  @Command(
+      name = "rank",
+      mixinStandardHelpOptions = true,
+      description =
+          "Prints the rank of MEMBER; the lowest score has rank 0. Exit code 7 if it does not exist.")
+  int rank(
+      @Mixin ReadOptions options,
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER) String member,
+      @Option(names = "--reverse", description = REVERSE) boolean reverse) {
+    return request(options, "/zrank", table, member).with("reverse", reverse).printNumber("rank");
+  }
+
+  @Command(
       name = "range",
       mixinStandardHelpOptions = true,
       description = {
@@ -170,11 +210,13 @@ final class SortedSetCommand extends RecordCommands {
               paramLabel = "MIN:MAX",
               description = "All members with a score from MIN to MAX, inclusive.")
           Optional<String> score,
+      @Option(names = "--reverse", description = REVERSE) boolean reverse,
       @Mixin LimitOption limit) {
     if (rank.isPresent() == score.isPresent()) {
       throw CommandFailedException.usage("give one of --rank FROM:COUNT and --score MIN:MAX");
     }
     long most = limit.most();
+    String path = reverse ? "/zrevrange" : "/zrange";
     Target target = KvTarget.table(TableName.checked(table));
     Listing listing = session(options).listing(SortedSetCommand::row);
     if (rank.isPresent()) {
@@ -182,7 +224,7 @@ final class SortedSetCommand extends RecordCommands {
       if (ranks[0] < 0 || ranks[1] < 0) {
         throw CommandFailedException.usage("--rank: neither FROM nor COUNT may be negative");
       }
-      ApiRequest request = ApiRequest.read("/zrangebyrank", target);
+      ApiRequest request = ApiRequest.read(path + "byrank", target);
       listing.range(page(options, request, table), ranks[0], Math.min(ranks[1], most));
     } else {
       long[] bounds = IntegerArgument.pair("--score", "MIN:MAX", score.get());
@@ -190,7 +232,7 @@ final class SortedSetCommand extends RecordCommands {
         throw CommandFailedException.usage("--score: MIN is above MAX");
       }
       ApiRequest request =
-          ApiRequest.read("/zrangebyscore", target).with("min", bounds[0]).with("max", bounds[1]);
+          ApiRequest.read(path + "byscore", target).with("min", bounds[0]).with("max", bounds[1]);
       listing.range(page(options, request, table), 0, most);
     }
     return ExitCode.OK;

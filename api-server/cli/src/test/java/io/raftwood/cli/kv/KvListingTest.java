@@ -129,6 +129,53 @@ class KvListingTest {
   }
 
   @Test
+  void aRangeOrAWholeTableIsDeleted() {
+    List.of("put a 1", "put b 1", "put c 1", "hash set h a 1", "hash set h b 1", "set add s a")
+        .forEach(this::kv);
+    assertThat(responded("y\n", "del --from b --to c").err())
+        .contains("1 keys from 'b' before 'c'");
+    assertThat(raw("keys")).containsExactly("a\t1", "c\t1");
+    for (String usage :
+        List.of(
+            "hash del h --all --to b",
+            "hash del h a --all",
+            "hash del h --yes",
+            "del --to b --objects")) {
+      assertThat(kv(usage).exitCode()).as(usage).isEqualTo(2);
+    }
+    assertThat(kv("hash del h --yes --from", "").exitCode()).isEqualTo(2);
+    assertThat(kv("set remove h --all --yes").err()).contains("another kind");
+    assertThat(raw("hash del h --all --yes")).containsExactly("2");
+    assertThat(raw("hash del h --all --yes")).containsExactly("0");
+    assertThat(raw("del --all --yes")).containsExactly("2");
+    assertThat(raw("set list s")).containsExactly("a\t1");
+  }
+
+  @Test
+  void eachKindOfRecordExpiresAndPersists() {
+    List.of("put k 1", "hash set h k 1", "set add s k", "zset add z k 1").forEach(this::kv);
+    for (String command : List.of("%s k", "hash %s h k", "set %s s k", "zset %s z k")) {
+      String expire = command.formatted("expire");
+      assertThat(kv(command.formatted("persist")).err()).contains("no time to live");
+      assertThat(raw(expire + " 90d --ver 1")).containsExactly("2");
+      assertThat(raw(expire + " 1s --if-none")).containsExactly("2");
+      assertThat(kv(expire + " 1s --ver 1").exitCode()).isEqualTo(5);
+      assertThat(kv(expire + "x 1s").exitCode()).isEqualTo(7);
+      assertThat(raw(command.formatted("persist"))).containsExactly("3");
+    }
+  }
+
+  @Test
+  void theHighestScoresComeFirstInReverse() {
+    List.of("zset add z a 1", "zset add z b 2", "zset add z c 3").forEach(this::kv);
+    assertThat(raw("zset range z --rank 0:2 --reverse")).containsExactly("3\t1\tc", "2\t1\tb");
+    assertThat(raw("zset range z --score 1:2 --reverse")).containsExactly("2\t1\tb", "1\t1\ta");
+    assertThat(raw("zset rank z a")).containsExactly("0");
+    assertThat(raw("zset rank z a --reverse")).containsExactly("2");
+    assertThat(kv("zset rank z none").exitCode()).isEqualTo(7);
+  }
+
+  @Test
   void recordsOfTablesThatBeginAlikeAreDeletedToo() {
     kv("hash set h ab 1");
     kv("hash set h b 1");
