@@ -13,8 +13,13 @@
   <artifactId>bench</artifactId>
   <name>Raftwood bench</name>
 
-  <!-- No other module of Raftwood but for the micro-benchmarks: the load generator sees what a client sees, HTTP. -->
+  <!-- No module of the server but for the micro-benchmarks: the load generator sees what a client sees, HTTP. -->
   <dependencies>
+    <!-- What the workload 'locks' tests. The others have their own client, since their checks need every attempt. -->
+    <dependency>
+      <groupId>io.raftwood</groupId>
+      <artifactId>raftwood-client</artifactId>
+    </dependency>
     <!-- Latency percentiles without averaging away the tail. -->
     <dependency>
       <groupId>org.hdrhistogram</groupId>

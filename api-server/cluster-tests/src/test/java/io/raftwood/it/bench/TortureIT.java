@@ -188,7 +188,7 @@ class TortureIT {
   @Test
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
-        ("--workload watch,txn,scripts,queues,pubsub,groups,tracking,pipelines"
+        ("--workload watch,locks,txn,scripts,queues,pubsub,groups,tracking,pipelines"
                 + " --fault kill-leader,pause-leader --every-fault"
                 + " --duration 10 --seed "
                 + SEED)
@@ -199,6 +199,7 @@ class TortureIT {
     assertThat(ending.text())
         .contains(
             "PASSED watch: every change once, in order",
+            "PASSED locks: one holder writes",
             "PASSED txn: every response",
             "PASSED scripts: locks linearizable",
             "PASSED queues: no element lost",
@@ -220,6 +221,23 @@ class TortureIT {
     assertThat(ending.text()).contains("PASSED split: finished", "PASSED scripts: stay loaded");
   }
 
+  @Test
+  @Tag("release")
+  void theJavaClientKeepsItsPromisesUnderKillsPausesAndSplits() throws Exception {
+    String options =
+        "--workload locks --fault kill-leader,kill-all,pause-leader,pause-majority,split"
+            + " --every-fault --duration 60 --rest 3 --seed ";
+    TortureProcess.Ending ending = TortureProcess.run(directory, (options + SEED).split(" "));
+    TestSettings.say(NAME, ending.text());
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text())
+        .contains(
+            "PASSED locks: tokens only rise",
+            "PASSED locks: one holder writes",
+            "PASSED locks: the watcher's copy is equal",
+            "PASSED locks: a failed write stays undone");
+  }
+
   /** Negative controls: without them a green run says nothing about what nobody is told. */
   @Test
   @Tag("release")
@@ -227,9 +245,12 @@ class TortureIT {
     TortureProcess.Ending ending =
         defective(
             "drop-change,drop-message",
-            "--workload watch,pubsub --fault none --duration 8".split(" "));
+            "--workload watch,locks,pubsub --fault none --duration 8".split(" "));
     assertThat(ending.text())
-        .contains("FAILED watch: every change once, in order", "FAILED pubsub: in order, no gap");
+        .contains(
+            "FAILED watch: every change once, in order",
+            "FAILED locks: the watcher's copy",
+            "FAILED pubsub: in order, no gap");
   }
 
   /** With its negative control: the same run is red if the groups are asked in no order. */

@@ -64,7 +64,8 @@ public record Endpoints(
     return new RedisSession(this, workload, choices(workload, client));
   }
 
-  private Random choices(String workload, int client) {
+  /** A client's random generator. */
+  Random choices(String workload, int client) {
     long own = new SplittableRandom(seed + 31L * workload.hashCode() + client).nextLong();
     return new Random(own);
   }

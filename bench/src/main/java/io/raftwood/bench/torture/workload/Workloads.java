@@ -62,6 +62,9 @@ public final class Workloads {
   /** The change feed. */
   public static final String WATCH = "watch";
 
+  /** The Java client's locks and watches. */
+  public static final String LOCKS = "locks";
+
   /** Values of up to 32 MiB, which leave no CPU for other workloads. */
   public static final String LARGE = "large";
 
@@ -89,7 +92,7 @@ public final class Workloads {
               USUAL,
               List.of(RANGE, TRANSFER, TXN),
               OF_REDIS,
-              List.of(WATCH, APPEND, LARGE, WRITES, CENSUS, BACKUP))
+              List.of(WATCH, LOCKS, APPEND, LARGE, WRITES, CENSUS, BACKUP))
           .flatMap(List::stream)
           .toList();
 
@@ -105,7 +108,8 @@ public final class Workloads {
       // After a split each of its names must lie in the group of its own slot.
       return List.of(0, InDatabases.SPREAD);
     }
-    return USUAL.contains(name) || List.of(RANGE, TRANSFER, TXN, WATCH, APPEND).contains(name)
+    return USUAL.contains(name)
+            || List.of(RANGE, TRANSFER, TXN, WATCH, LOCKS, APPEND).contains(name)
         ? List.of(0, InDatabases.PINNED, InDatabases.SPREAD)
         : List.of(0);
   }
@@ -125,6 +129,7 @@ public final class Workloads {
       case TRANSFER -> new TransferWorkload();
       case TXN -> new TransactionWorkload();
       case WATCH -> new WatchWorkload();
+      case LOCKS -> new LocksWorkload();
       case APPEND -> new AppendWorkload(cacheForgets);
       case LARGE -> new LargeWorkload();
       case CENSUS -> new CensusWorkload();
