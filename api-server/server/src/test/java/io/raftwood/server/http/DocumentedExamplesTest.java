@@ -31,6 +31,8 @@ class DocumentedExamplesTest {
       value = {
         "hustdb.md|## Hashes, sets, sorted sets|15",
         "hustdb.md|## The cache|15",
+        "hustdb.md|## Changing an expiry|6",
+        "range.md|## Deleting a range|6",
         "range.md|## Listings and statistics|15",
         "range.md|# Range scans and listings|10",
         "watch.md|## Long polling|7"
