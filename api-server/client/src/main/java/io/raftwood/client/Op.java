@@ -133,7 +133,7 @@ public final class Op {
     return sortedSetDelete(set, Call.utf8(member));
   }
 
-  /** Deletes keys, of which there may be 1000, all in one Raft group. */
+  /** Deletes at most 1000 keys, which must be in one Raft group. More fail the transaction. */
   public static Op deleteRange(Range range) {
     return new Op(range.delete(Call.of("delrange")), true);
   }
@@ -158,7 +158,7 @@ public final class Op {
     return new Op(Tree.call("delete", tree).with("key", key), true);
   }
 
-  /** Deletes entries of a tree, of which there may be 1000. */
+  /** Deletes at most 1000 entries of a tree. More fail the transaction. */
   public static Op treeDeleteRange(String tree, Range range) {
     return new Op(range.delete(Tree.call("delrange", tree)), true);
   }
