@@ -11,6 +11,7 @@ import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.machine.KvMachine;
@@ -127,6 +128,11 @@ class ColdApplyTest {
                 group.apply(
                     BundleCodec.ofCommands(
                         commands(numbers, n -> kv(new KvCommand.Delete(RecordId.key(n), 0)))))),
+        kind("expiries", puts, entry(n -> kv(new KvCommand.Expire(RecordId.key(n), 60, false, 0)))),
+        kind(
+            "ranges of keys",
+            puts,
+            entry(n -> kv(new KvCommand.DeleteRange(Bytes.EMPTY, NameRange.prefix(n), 1, false)))),
         kind("an import", puts, ColdApplyTest::overwrite),
         kind(
             "a purge",

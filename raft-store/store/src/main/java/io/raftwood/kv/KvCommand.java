@@ -171,16 +171,23 @@ public sealed interface KvCommand {
    * @param atomic whether it removes the whole range, or else nothing: {@link KvResult.Spread} or
    *     {@link KvResult.PageTooLarge}
    */
-  record DeleteRange(Bytes table, NameRange names, int limit, boolean atomic) implements KvCommand {
-    /** Whether a pin or a hash tag places all records that the range can have. */
-    public boolean isInOneSlot(SlotRule rule) {
-      Bytes name = table.isEmpty() ? names.commonPrefix() : table;
-      return rule.pin().isPresent() || rule.tagOf(name).isPresent();
+  record DeleteRange(Bytes table, NameRange names, int limit, boolean atomic)
+      implements KvCommand, RoutingKey {
+    @Override
+    public RoutingKey routingKey() {
+      return this;
     }
 
     @Override
-    public RoutingKey routingKey() {
-      return RoutingKey.of(table.isEmpty() ? names.from() : table);
+    public int placement(SlotRule rule) {
+      return rule.slotOf(table.isEmpty() ? names.from() : table);
+    }
+
+    /** Only a pin or a hash tag places all records that the range can have. */
+    @Override
+    public boolean isSpread(SlotRule rule) {
+      Bytes name = table.isEmpty() ? names.commonPrefix() : table;
+      return rule.pin().isEmpty() && rule.tagOf(name).isEmpty();
     }
 
     @Override

@@ -6,4 +6,9 @@ record KeyInDatabase(int database, RoutingKey key) implements RoutingKey {
   public int placement(SlotRule rule) {
     return key.placement(rule.in(database));
   }
+
+  @Override
+  public boolean isSpread(SlotRule rule) {
+    return key.isSpread(rule.in(database));
+  }
 }

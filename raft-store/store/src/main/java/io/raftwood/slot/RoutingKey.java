@@ -11,6 +11,13 @@ public interface RoutingKey {
    */
   int placement(SlotRule rule);
 
+  /**
+   * Whether the request may also need any other slot under {@code rule}, as a range of names does.
+   */
+  default boolean isSpread(SlotRule rule) {
+    return false;
+  }
+
   /** This key for a request in {@code database}, which may be pinned. */
   default RoutingKey in(int database) {
     return database == 0 ? this : new KeyInDatabase(database, this);

@@ -28,8 +28,9 @@ public final class SlotSpan {
     databases |= 1 << database;
     for (int i = 0; i < lowest.length; i++) {
       int slot = key.placement(RULES.get(i));
-      lowest[i] = Math.min(lowest[i], slot);
-      highest[i] = Math.max(highest[i], slot);
+      boolean spread = key.isSpread(RULES.get(i));
+      lowest[i] = Math.min(lowest[i], spread ? 0 : slot);
+      highest[i] = Math.max(highest[i], spread ? Slot.COUNT - 1 : slot);
     }
   }
 

@@ -3,6 +3,8 @@ package io.raftwood.slot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.NameRange;
 import io.raftwood.raft.TakenCounts;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -34,6 +36,17 @@ class CrossingsTest {
     TakenCounts taken = TakenCounts.from(crossings);
     assertThat(taken.across(512, rule)).isEqualTo(Map.of("rename", 2L, "mset", 1L));
     assertThat(taken.across(512, SlotRule.HASH_TAGS)).containsOnlyKeys("rename");
+  }
+
+  @Test
+  void aRangeCrossesEveryCutUnlessAHashTagPlacesIt() {
+    SlotSpan span = new SlotSpan();
+    span.add(new KvCommand.DeleteRange(Bytes.utf8("{a}t"), NameRange.ALL, 1, true).in(3));
+    crossings.count("/txn", span);
+    TakenCounts taken = TakenCounts.from(crossings);
+    assertThat(IntStream.range(1, Slot.COUNT))
+        .allMatch(cut -> taken.across(cut, SlotRule.WHOLE_NAME).containsKey("/txn"))
+        .allMatch(cut -> taken.across(cut, SlotRule.HASH_TAGS).isEmpty());
   }
 
   private void count(String command, String... keys) {

@@ -171,6 +171,8 @@ class DatabaseLimitsTest {
             put -> assertThat(put).contains("database-full"),
             del -> assertThat(del).contains("\"status\":200"));
     assertThat(error("dt/delrange", "tree_id=oak&prefix=f")).isEmpty();
+    assertThat(error("expire?key=none&expires-in=60", "")).isEqualTo("not-found");
+    assertThat(error("delrange?prefix=none", "")).isEmpty();
     assertThat(error("dt/drop", "tree_id=oak")).isEmpty();
     Await.until("room", Cluster.READY_LIMIT, () -> error("put?key=k&val=v", "").isEmpty());
   }

@@ -128,6 +128,7 @@ class DiskFullIT {
     ask(one, "/metrics").contains("raftwood_disk_room 2.0");
     ask(other, "/del?key=doomed").expect(200);
     ask(last, "/get?key=doomed").expect(404).error("not-found");
+    ask(other, "/delrange", "prefix=doomed").expect(200).error("");
     ask(other, "/dt/delete", "tree_id=tree&key=a").expect(200).error("");
     ask(other, "/dt/delrange", "tree_id=tree&all=true").expect(200).error("");
     ask(other, "/cache/put?key=c&val=1&ttl=60").expect(200);

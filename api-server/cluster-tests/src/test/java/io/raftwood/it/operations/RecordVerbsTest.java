@@ -61,6 +61,12 @@ class RecordVerbsTest {
   }
 
   @Test
+  void aTransactionRefusesARangeOfSeveralGroups() throws IOException {
+    HttpReply reply = post("/txn", "{\"call\":\"delrange\",\"tb\":\"verbs\"}");
+    assertThat(reply.header("Error")).contains("not-atomic:line 1: the range is not in one group");
+  }
+
+  @Test
   void aTransactionEmptiesATableOfAPinnedDatabase() throws IOException {
     String lines =
         """

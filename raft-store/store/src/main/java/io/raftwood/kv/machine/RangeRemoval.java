@@ -40,7 +40,7 @@ record RangeRemoval(ApplyContext context, IntConsumer expired) {
     Ownership ownership = context.ownership();
     if (command.atomic()
         && !ownership.slots().equals(SlotRange.ALL)
-        && !command.isInOneSlot(ownership.rule())) {
+        && command.isSpread(ownership.rule())) {
       return new KvResult.Spread();
     }
     if (!context.budget().isLeft()) {

@@ -130,7 +130,7 @@ public final class RangeDeleteHandler {
       throw new RequestRefusedException(Outcome.NOT_READY, "");
     }
     if (all.stream().filter(group -> !group.splitOff()).count() > 1
-        && !command.isInOneSlot(groups.rule())) {
+        && command.isSpread(groups.rule())) {
       call.respond(new KvResult.Spread().dispatch(REPLIES));
       return;
     }
