@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.cli.CliRun;
+import io.raftwood.cli.MockLevel;
 import io.raftwood.cli.MockNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +25,7 @@ class TreeRangePartsTest {
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     MockNode.serve(
         node,
-        "/",
+        "/dt/",
         exchange -> {
           try (exchange) {
             forms.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
@@ -38,6 +39,7 @@ class TreeRangePartsTest {
             }
           }
         });
+    MockLevel.serve(node);
     node.start();
     try {
       String line = "tree " + command + " --timeout 2 -e 127.0.0.1:" + node.getAddress().getPort();

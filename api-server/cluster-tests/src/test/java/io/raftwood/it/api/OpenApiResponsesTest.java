@@ -104,6 +104,10 @@ class OpenApiResponsesTest {
       /dt/get tree_id=oa-none&key=a&consistency=local => no-such-tree
       /dt/seek tree_id=oa&key=a
       /dt/range tree_id=oa&limit=2&reverse=true
+      /dt/put tree_id=oa&key=d&value=4
+      /dt/count tree_id=oa&prefix=d
+      /dt/delrange tree_id=oa&prefix=d
+      /dt/count tree_id=oa&from=c
       /dt/list limit=1
       /dt/info tree_id=oa
       /dt/getroot tree_id=oa
@@ -111,6 +115,7 @@ class OpenApiResponsesTest {
       /dt/getupnode node_id=ROOT
       /dt/casmetaprop node_id=ROOT&prop_name=p&value=1
       /dt/getmetaprop node_id=ROOT&prop_name=p
+      /dt/node node_id=ROOT
       /batch {"call":"put","key":"oa:2","body64":"/w=="}|{"call":"get","key":"oa:2"}
       /batch {"call":"get","key":"oa:none","consistency":"local"}|{"call":"dt/info","tree_id":"oa"}
       /txn {"if":"exist","key":"oa:1"}|{"then":"put","key":"oa:1","val":"x","keep-ttl":true}

@@ -24,6 +24,7 @@ import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreeQueryCodec;
 import io.raftwood.tree.TreeResultCodec;
 import io.raftwood.tree.model.Fanout;
+import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeQuery;
@@ -89,6 +90,9 @@ class RowBudgetsTest {
       10  1 10  /delrange h
       5  0  3  /insert new
       1  1  0  /seek m100
+      4  0  1  /dt/put new
+      24  1 23  /dt/delrange m15
+      1  1  0  /dt/count m1
       """;
 
   private static final String DATA =
@@ -157,14 +161,24 @@ class RowBudgetsTest {
       case "/delrange" -> group.apply(new KvCommand.DeleteRange(name, NameRange.ALL, 1000, false));
       case "/insert" -> {
         TreeCommand insert = new TreeCommand.Insert(TREE, name, VALUE, Optional.of(Fanout.DEFAULT));
-        Bytes result = group.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(insert)));
-        assertThat(TreeResultCodec.decode(result)).isInstanceOf(TreeResult.Inserted.class);
+        assertThat(apply(insert)).isInstanceOf(TreeResult.Inserted.class);
       }
-      case "/seek" ->
-          group.ask(
-              new Query(Family.TREE.id(), TreeQueryCodec.encode(new TreeQuery.Seek(TREE, name))));
+      case "/dt/put" -> apply(new TreeCommand.Put(TREE, name, VALUE, Optional.empty()));
+      case "/dt/delrange" ->
+          apply(new TreeCommand.DelRange(TREE, TreeBounds.ALL.within(name, false), 1000, false));
+      case "/dt/count" -> ask(new TreeQuery.Count(TREE, TreeBounds.ALL.within(name, false), 1000));
+      case "/seek" -> ask(new TreeQuery.Seek(TREE, name));
       default -> assertThat(group.call(words)).as(request).isNotInstanceOf(RedisReply.Error.class);
     }
+  }
+
+  private TreeResult apply(TreeCommand command) {
+    return TreeResultCodec.decode(
+        group.apply(Command.of(Family.TREE.id(), TreeCommandCodec.encode(command))));
+  }
+
+  private void ask(TreeQuery query) {
+    group.ask(new Query(Family.TREE.id(), TreeQueryCodec.encode(query)));
   }
 
   private void store(KvCommand command) {

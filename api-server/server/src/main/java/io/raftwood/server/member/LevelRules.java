@@ -14,7 +14,9 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.routing.RequestRules;
+import io.raftwood.tree.TreeResultCodec;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -29,6 +31,8 @@ import java.util.function.Predicate;
 record LevelRules(
     LevelGate gate, Predicate<Query> shortQueries, IntSupplier level, IntSupplier expected)
     implements RequestRules {
+  private static final Set<Integer> RECORDS_AND_TREES =
+      Set.of(Family.KV.id(), Family.DATABASE_KV.id(), Family.TREE.id(), Family.DATABASE_TREE.id());
 
   @Override
   public boolean isShort(Query query) {
@@ -56,11 +60,14 @@ record LevelRules(
         : Optional.empty();
   }
 
-  /** A Redis connection resends by itself, with new retry keys. */
+  /**
+   * A Redis connection resends by itself, with new retry keys. Each part of an atomic bundle gets
+   * the result of the crowded one, which is no result of the other family.
+   */
   @Override
   public boolean resends(Command command, Bytes result) {
-    if (command.family() == Family.KV.id() || command.family() == Family.DATABASE_KV.id()) {
-      return result.equals(KvResultCodec.CROWDED);
+    if (RECORDS_AND_TREES.contains(command.family())) {
+      return result.equals(KvResultCodec.CROWDED) || result.equals(TreeResultCodec.CROWDED);
     }
     return command.family() == Family.CACHE.id() && result.equals(CacheResultCodec.CROWDED);
   }

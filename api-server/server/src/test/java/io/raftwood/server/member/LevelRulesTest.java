@@ -1,8 +1,11 @@
 package io.raftwood.server.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvResultCodec;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
@@ -15,6 +18,7 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.tree.TreeResultCodec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,6 +62,21 @@ class LevelRulesTest {
     assertThat(rules(OLD, NEW).readable(bound)).isEmpty();
     assertThat(rules(OLD, NEW).readable(WRITE)).contains(WRITE);
     assertThat(rules(NEW, NEW).readable(atomic)).contains(atomic);
+  }
+
+  @Test
+  void anAtomicBundleOfRecordsAndTreesIsResentWhicheverWasCrowded() {
+    for (Family family :
+        List.of(Family.KV, Family.DATABASE_KV, Family.TREE, Family.DATABASE_TREE)) {
+      Command part = Command.of(family.id(), Bytes.EMPTY);
+      assertThat(rules(NEW, NEW).resends(part, KvResultCodec.CROWDED)).isTrue();
+      assertThat(rules(NEW, NEW).resends(part, TreeResultCodec.CROWDED)).isTrue();
+      assertThat(rules(NEW, NEW).resends(part, Bytes.of(1, 2))).isFalse();
+    }
+    assertThatThrownBy(() -> TreeResultCodec.decode(KvResultCodec.CROWDED))
+        .isInstanceOf(MalformedBytesException.class);
+    assertThatThrownBy(() -> KvResultCodec.decode(TreeResultCodec.CROWDED))
+        .isInstanceOf(MalformedBytesException.class);
   }
 
   private static LevelRules rules(int level, int expected) {

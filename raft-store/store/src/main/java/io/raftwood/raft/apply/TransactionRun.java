@@ -26,6 +26,7 @@ import io.raftwood.storage.StorageBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * One transaction being applied. It works on changes of its own, which reach the entry's batch only
@@ -142,6 +143,7 @@ final class TransactionRun {
 
   private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {
     boolean alone = budget.isWhole() && budget.isLeft();
+    BooleanSupplier usedByOthers = budget.usedByOthers();
     List<Step> steps = unmet == 0 ? transaction.then() : transaction.otherwise();
     List<Bytes> results = new ArrayList<>(steps.size());
     int most = Math.min(bytesMax, transaction.resultsBytesMax());
@@ -153,7 +155,9 @@ final class TransactionRun {
       MemoryMeter.reset(memory);
       MemoryMeter.useValue(result.length());
       if (step.writes() && machine(step.family()).isRefusal(step.payload(), result)) {
-        return new TransactionResult.Refused(unmet, results.size() + 1, result);
+        return isCrowded(transaction, step, result) && usedByOthers.getAsBoolean()
+            ? new TransactionResult.Crowded()
+            : new TransactionResult.Refused(unmet, results.size() + 1, result);
       }
       if (isCrowded(transaction, step, result)) {
         return refused(!alone);
