@@ -6,6 +6,7 @@ import io.raftwood.bytes.IoErrors;
 import io.raftwood.change.SharedBudget;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.control.ControlLoops;
+import io.raftwood.membership.control.RuleDriver;
 import io.raftwood.membership.growth.CensusTaker;
 import io.raftwood.membership.growth.GuardClient;
 import io.raftwood.membership.growth.Surveyor;
@@ -23,6 +24,7 @@ import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.jraft.ReplicaDirectory;
+import io.raftwood.recovery.RecoveryMark;
 import io.raftwood.routing.ForwardService;
 import io.raftwood.routing.LocalReplicas;
 import io.raftwood.routing.RequestRouter;
@@ -160,6 +162,13 @@ final class NodeReplication implements AutoCloseable {
     var data =
         DataDirectory.open(directory, loaded.config().node().name(), ServerNode.STATE_ENTRIES);
     try {
+      if (new RecoveryMark(directory).exists()) {
+        data.close();
+        throw new DataDirectoryException(
+            "an unsafe recovery of "
+                + directory
+                + " was interrupted: run 'raftwood admin unsafe-recover' on this node again");
+      }
       // Release 1.3.0 has noted no retention that could be kept.
       if (loaded.resolved(HistoryConfig.RETENTION).isDefault()
           && ReplicaDirectory.anyHasHistory(directory.resolve(ServerNode.RAFT))) {
@@ -230,7 +239,7 @@ final class NodeReplication implements AutoCloseable {
                 levels::level),
             replicas,
             membership.meta(),
-            router::read,
+            new RuleDriver.Groups(router::read, router::write),
             new HealingAudit(),
             new ControlLoops.Host(
                 levels, System::nanoTime, System::currentTimeMillis, runtime.ticker()),

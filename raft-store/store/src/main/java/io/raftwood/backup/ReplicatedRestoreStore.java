@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -28,6 +29,9 @@ public final class ReplicatedRestoreStore implements RestoreStore {
 
   private static final int COMMAND_ITEMS = 1000;
   private static final Bytes NO_ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
+
+  /** Marks empty groups for the moment in which their revision is raised. */
+  private static final Bytes TRIAL = Bytes.fromHex("ff".repeat(RestoreCommand.ID_BYTES));
 
   private final Client client;
   private final List<Archive> archives;
@@ -67,20 +71,42 @@ public final class ReplicatedRestoreStore implements RestoreStore {
       Bytes id, long revision, long clockMillis, RequestOptions options) {
     Command begin = command(new RestoreCommand.Begin(id));
     Command raise = new KernelCommand.Raise(revision, clockMillis).toCommand();
-    return beginAll(begin, options)
+    // The raise comes first, so that a write with an old revision makes the restore fail. But a
+    // cluster that is in use must not be raised, and only a beginning finds that out.
+    return beginAll(command(new RestoreCommand.Begin(TRIAL)), options)
+        .thenCompose(
+            tried -> raise(tried.status() == RestoreResult.Status.DONE ? revision : 0, options))
+        .thenCompose(_ -> beginAll(begin, options))
         .thenCompose(begun ->
             begun.status() == RestoreResult.Status.DONE
                 ? inAllGroups(group -> raised(group, raise, options))
                 : end(id, options).thenApply(ended -> begun));
   }
 
-  /** A group that splits just before it is marked has a child that must be marked too. */
+  /** Also ends a trial. Unlike the kernel's command, that one notices a split. */
+  @Override
+  public CompletableFuture<RestoreResult> raise(long revision, RequestOptions options) {
+    Command raise = new KernelCommand.Raise(revision, 0).toCommand();
+    Command end = command(new RestoreCommand.End(TRIAL));
+    return acrossSplits(
+        options,
+        (group, planned) ->
+            raised(group, raise, options).thenCompose(_ -> send(group, end, planned)));
+  }
+
   private CompletableFuture<RestoreResult> beginAll(Command begin, RequestOptions options) {
+    return acrossSplits(options, (group, planned) -> send(group, begin, planned));
+  }
+
+  /** A group that splits just before its {@code step} has a child that needs the step too. */
+  private CompletableFuture<RestoreResult> acrossSplits(
+      RequestOptions options,
+      BiFunction<String, RequestOptions, CompletableFuture<RestoreResult>> step) {
     RequestOptions planned = options.plannedAt(client.slotEpoch());
-    return inAllGroups(group -> send(group, begin, planned))
+    return inAllGroups(group -> step.apply(group, planned))
         .exceptionallyCompose(failure ->
             isOutdated(planned, failure)
-                ? beginAll(begin, options)
+                ? acrossSplits(options, step)
                 : CompletableFuture.failedFuture(failure));
   }
 

@@ -15,11 +15,14 @@ public interface RestoreStore {
    * Begins, or goes on with, restore {@code id}: in all groups or, when one of them is not empty,
    * in some, where it is ended again. Raises revisions and replicated times to the floor.
    *
-   * @param revision the highest revision in the backup
+   * @param revision below those of all writes from then on
    * @param clockMillis the latest replicated time in the backup
    */
   CompletableFuture<RestoreResult> begin(
       Bytes id, long revision, long clockMillis, RequestOptions options);
+
+  /** Makes the revisions of all later writes higher than {@code revision}, in every group. */
+  CompletableFuture<?> raise(long revision, RequestOptions options);
 
   /**
    * Puts items, each into the group of its slot. With an idempotency key, which a rule that

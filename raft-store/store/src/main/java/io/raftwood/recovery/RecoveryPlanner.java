@@ -74,6 +74,14 @@ public final class RecoveryPlanner {
    * @throws RecoveryRefusedException when it is not needed or cannot be made
    */
   public static RecoveryPlan plan(List<SurvivorState> survivors, Supplier<String> randomIds) {
+    return plan(survivors, randomIds, false);
+  }
+
+  /**
+   * The same; after an {@code interrupted} recovery, it is needed even if all can elect leaders.
+   */
+  public static RecoveryPlan plan(
+      List<SurvivorState> survivors, Supplier<String> randomIds, boolean interrupted) {
     ClusterMap map = SplitTraces.completed(newestMap(survivors), survivors);
     RecoveryPlanner planner = new RecoveryPlanner(survivors, map);
     planner.requireMembers();
@@ -86,7 +94,7 @@ public final class RecoveryPlanner {
             .toList();
     planner.requireAllGroups(groups);
     groups.forEach(planner::requireAllSlots);
-    if (groups.stream().noneMatch(planner::needsRecovery)) {
+    if (!interrupted && groups.stream().noneMatch(planner::needsRecovery)) {
       throw new RecoveryRefusedException(
           "every group still has a majority: no recovery is needed; start "
               + planner.names()

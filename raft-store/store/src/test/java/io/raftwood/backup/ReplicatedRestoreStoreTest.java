@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.Ttl;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.slot.RoutingKey;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +48,7 @@ class ReplicatedRestoreStoreTest {
         Map.of("parent", new RestoredGroup(), "child", new RestoredGroup());
     final RestoreStore store = new ReplicatedRestoreStore(this, List.of(RestoredGroup.ARCHIVE));
     int ruleEpoch;
+    IntConsumer meanwhile = left -> {};
     private int commandsLeft;
 
     Splitting(int commandsBefore) {
@@ -72,7 +77,7 @@ class ReplicatedRestoreStoreTest {
 
     @Override
     public CompletableFuture<Bytes> write(String group, Command command, RequestOptions sent) {
-      commandsLeft--;
+      meanwhile.accept(commandsLeft--);
       return sent.plannedAt().orElse(1) < slotEpoch()
           ? CompletableFuture.failedFuture(new SlotsMovedException(group))
           : CompletableFuture.completedFuture(groups.get(group).apply(command));
@@ -155,6 +160,39 @@ class ReplicatedRestoreStoreTest {
     cluster.store.put(ID, RestoreRule.CONTINUE, 1, items(2), false, keyed).join();
     assertThatThrownBy(cluster.store.put(ID, RestoreRule.CONTINUE, 1, items(3), false, keyed)::join)
         .hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void noClientWritesWithAnOldRevisionWhileARestoreBegins() {
+    RecordId id = RecordId.key(Bytes.utf8("k"));
+    for (int before = 0; before < 5; before++) {
+      Splitting cluster = new Splitting(99);
+      RestoredGroup group = cluster.groups.get("parent");
+      int moment = 99 - before;
+      cluster.meanwhile =
+          left -> {
+            if (left == moment) {
+              group.apply(new KvCommand.Put(id, Bytes.utf8("v"), Ttl.capped(0), 0));
+            }
+          };
+
+      boolean begun =
+          cluster.store.begin(ID, 5000, 1, options).join().status() == RestoreResult.Status.DONE;
+
+      assertThat(group.items(1 << 20))
+          .allMatch(item -> !begun || RecordItem.decode(item).modRevision() > 5000);
+    }
+  }
+
+  @Test
+  void aRefusedRestoreLeavesTheRevision() {
+    Splitting cluster = new Splitting(99);
+    RestoredGroup group = cluster.groups.get("parent");
+    cluster.store.put(ID, RestoreRule.IMPORT, 1, items(1), false, options).join();
+
+    assertThat(cluster.store.begin(ID, 5000, 1, options).join().status())
+        .isEqualTo(RestoreResult.Status.NOT_EMPTY);
+    assertThat(Position.read(group.tablet).revision()).isLessThan(10);
   }
 
   @Test

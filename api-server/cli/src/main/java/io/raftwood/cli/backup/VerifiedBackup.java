@@ -1,7 +1,12 @@
 package io.raftwood.cli.backup;
 
+import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
+import io.raftwood.client.transport.Retry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -50,6 +55,19 @@ public final class VerifiedBackup {
 
   public List<DatabaseLimits.Limit> limits() {
     return SavedSettings.limitsOf(manifest.json());
+  }
+
+  /** Has the cluster go on beyond the revisions of the backup's, if that is another one. */
+  public void raiseRevisions(CommandSession session) {
+    JSONObject saved = manifest.json().getJSONObject("cluster");
+    if (saved == null || !ClusterSummary.ask(session).id().equals(saved.getString("id"))) {
+      session.send(
+          ApiRequest.post("/admin/import", Target.CLUSTER, Retry.SEQUENTIAL)
+              .writing()
+              .with("family", 1)
+              .with("revision", manifest.highest("revision"))
+              .withBody(ArchivePage.encodeItems(List.of())));
+    }
   }
 
   /** Says if it lacks a part of the cluster's data. */

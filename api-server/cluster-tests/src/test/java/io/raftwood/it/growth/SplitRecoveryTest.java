@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +53,7 @@ class SplitRecoveryTest {
   private static EmbeddedCluster cluster;
   private static Path copies;
   private static String formerClusterId;
+  private static long newestRevision;
 
   @BeforeAll
   static void split(@TempDir Path directory) throws Exception {
@@ -79,6 +81,7 @@ class SplitRecoveryTest {
     admin.change("groups/place?group=data-2&voters=n3,n5&force=true");
     admin.awaitSettled("data-2 on two nodes");
     putAll("new");
+    newestRevision = revisions().max().orElseThrow();
 
     stopAll();
     for (int i = 0; i < cluster.size(); i++) {
@@ -105,6 +108,7 @@ class SplitRecoveryTest {
     assertThat(recover()).noneMatch(line -> line.startsWith("data-1"));
     cluster.start(2);
     assertValues(slot -> "old");
+    assertRevisionsRise();
     assertThat(cluster.status(2).clusterId()).isNotEqualTo(formerClusterId);
   }
 
@@ -125,6 +129,7 @@ class SplitRecoveryTest {
         .anyMatch(line -> line.startsWith("data-1: no log is left; starts from data-0 on n3"));
     cluster.start(2);
     assertValues(slot -> slot < 768 ? "old" : "new");
+    assertRevisionsRise();
     assertPinned();
   }
 
@@ -149,6 +154,41 @@ class SplitRecoveryTest {
             cluster.check().stream()
                 .anyMatch(check -> check.group().equals("meta") && check.equalOn(4)),
         cluster::logs);
+  }
+
+  @Test
+  void aRecoveryThatIsInterruptedMustAndCanBeRunAgain() throws Exception {
+    cluster.node(2).restoreData(copies.resolve("before"));
+    try (UnsafeRecovery recovery = open(2)) {
+      RecoveryPlan plan = recovery.plan();
+      assertThatThrownBy(() -> recovery.run(plan, SplitRecoveryTest::crashAtTheLastGroup))
+          .hasMessage("crash");
+    }
+
+    assertThatThrownBy(() -> cluster.launch(2)).hasMessageContaining("was interrupted");
+    recover();
+    cluster.start(2);
+
+    assertValues(slot -> "old");
+    assertRevisionsRise();
+  }
+
+  private static void crashAtTheLastGroup(String line) {
+    if (line.contains("data-0 is recovered")) {
+      throw new IllegalStateException("crash");
+    }
+  }
+
+  private static void assertRevisionsRise() {
+    assertThat(revisions().min().orElseThrow()).isGreaterThan(newestRevision);
+  }
+
+  private static LongStream revisions() {
+    return JSON
+        .parseObject(ask("/range?consistency=linearizable"))
+        .getList("records", JSONObject.class)
+        .stream()
+        .mapToLong(record -> record.getLongValue("rev"));
   }
 
   /** Database 3 was pinned after the copy of n3's disk, and before the splits. */

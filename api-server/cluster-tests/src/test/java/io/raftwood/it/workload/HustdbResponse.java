@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param body one character for each byte
  */
 record HustdbResponse(int status, Map<String, String> headers, String body) {
-  /** Besides what frames an answer: who is not up to date, and how long a record still lives. */
+  /** Besides what frames an answer: who is not up to date, and a record's TTL and revision. */
   private static final Set<String> UNCOMPARED =
       Set.of(
           "date",
@@ -33,6 +33,7 @@ record HustdbResponse(int status, Map<String, String> headers, String body) {
           "sync",
           "sync-all",
           "fail",
+          "etag",
           "ttl");
 
   /** What came. */

@@ -21,6 +21,7 @@ import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.recovery.RecoveryMark;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryRefusedException;
 import io.raftwood.recovery.RecoveryStep;
@@ -185,7 +186,10 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       case ADOPT -> adopt(plan);
       case LEAD -> lead(step.group(), plan);
       case DISCARD -> discard(step.group(), plan);
-      case FINISH -> "done; start it as usual";
+      case FINISH -> {
+        new RecoveryMark(data.path()).clear();
+        yield "done; start it as usual";
+      }
     };
   }
 
@@ -221,6 +225,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       throw new RecoveryRefusedException("nobody planned that " + facts.node() + " leads " + group);
     }
     splits.requireData(group);
+    new RecoveryMark(data.path()).set();
     replicas.start(group, new JoinOutcome.Joined(data.current(), Optional.empty()));
     try {
       JRaftGroup replica = replicas.replica(group).orElseThrow();

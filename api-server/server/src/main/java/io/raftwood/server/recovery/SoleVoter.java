@@ -15,6 +15,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.entry.RevisionFloor;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.recovery.BusyReplica;
@@ -50,6 +51,8 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
     if (replica.group().equals(ClusterMap.META_GROUP)) {
       tell(plan.command());
     } else {
+      long floor = RevisionFloor.beyond(replica.status().revision(), System.currentTimeMillis());
+      propose(new KernelCommand.Raise(floor, 0).toCommand());
       catchUp(InitialPlacement.of(plan.formation()), plan.sharding().orElse(Sharding.INITIAL));
     }
     BusyReplica.whenFree(replica.control()::snapshot);

@@ -12,6 +12,7 @@ import io.raftwood.membership.join.HelloRequest;
 import io.raftwood.membership.join.HelloResponse;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.recovery.Recovery;
+import io.raftwood.recovery.RecoveryMark;
 import io.raftwood.recovery.RecoveryMessages;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryPlanner;
@@ -113,7 +114,7 @@ public final class UnsafeRecovery implements AutoCloseable {
     }
     List<SurvivorState> facts = new ArrayList<>(List.of(node.facts()));
     others.forEach(survivor -> facts.add(survivor.facts()));
-    return RecoveryPlanner.plan(facts, this::randomId);
+    return RecoveryPlanner.plan(facts, this::randomId, new RecoveryMark(data.path()).exists());
   }
 
   /** Whether {@code other} assists; a node that runs as a server aborts the recovery. */

@@ -2,8 +2,20 @@ package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Checkout;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Family;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.apply.LevelGate;
+import io.raftwood.raft.transaction.Expectation;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.call.Route;
@@ -72,6 +84,37 @@ class PreconditionsTest {
         assertThat(post(base + calls[3], body, "If-Match: " + next).status()).isEqualTo(200);
       }
     }
+  }
+
+  @Test
+  void aChangeOfTheExpiryIsAConditionalWriteLikeAnyOther() throws IOException {
+    ask("/put?key=k&val=v");
+
+    assertThat(summary(post("/expire?key=k&expires-in=60", "", "If-Match: \"1\"")))
+        .isEqualTo("200 \"2\"");
+    assertThat(summary(post("/persist?key=k", "", "If-Match: \"1\"")))
+        .isEqualTo("412 precondition-failed\"2\"");
+    assertThat(summary(post("/persist?key=k", "", "If-Match: \"2\""))).isEqualTo("200 \"3\"");
+    assertThat(post("/persist?key=k", "", "If-Match: \"3\"").header("Error"))
+        .isEqualTo("no-expiry");
+  }
+
+  @Test
+  void belowLevel10AWriteCannotCompareARevision() {
+    Query record =
+        new Query(
+            Family.KV.id(), KvQueryCodec.encode(new KvQuery.Exist(RecordId.key(Bytes.of(1)))));
+    Transaction compares =
+        new Transaction(
+            List.of(new Transaction.Condition(true, record, Expectation.ofRevision(7))),
+            List.of(),
+            List.of());
+    Command command = Command.of(Family.TRANSACTION.id(), TransactionCodec.encode(compares));
+    LevelGate gate = new LevelGate("data-0", List.of(new KvMachine()));
+
+    assertThat(gate.refusal(command, 9)).isPresent();
+    assertThat(gate.refusal(command, 10)).isEmpty();
+    assertThat(TransactionCodec.decode(command.payload())).isEqualTo(compares);
   }
 
   @Test
@@ -212,6 +255,13 @@ class PreconditionsTest {
     assertThat(ask("/put?key=k&val=v&ver=1&rev=1").header("Error")).isEqualTo(misplaced);
     assertThat(ask("/cache/put?key=k&val=v&rev=0").header("Error"))
         .isEqualTo("malformed-parameter:rev");
+    assertThat(
+            post(
+                    "/dt/delete",
+                    "tree_id=t&key=k&rev=1",
+                    "Content-Type: application/x-www-form-urlencoded")
+                .header("Error"))
+        .isEqualTo(misplaced);
     assertThat(post("/txn", "{\"then\":\"del\",\"key\":\"k\",\"rev\":1}").header("Error"))
         .endsWith(misplaced);
     assertThat(post("/txn", "{\"then\":\"put\",\"key\":\"k\",\"val\":1,\"ver\":0}").header("Error"))

@@ -19,6 +19,11 @@ public record LibraryRestores(RestoreStore store, LibrarySpread spread) implemen
   }
 
   @Override
+  public CompletableFuture<?> raise(long revision, RequestOptions options) {
+    return store.raise(revision, options);
+  }
+
+  @Override
   public CompletableFuture<RestoreResult> put(
       Bytes id,
       RestoreRule rule,

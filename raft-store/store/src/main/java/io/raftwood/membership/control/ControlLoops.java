@@ -81,7 +81,7 @@ public final class ControlLoops {
       Surveyor surveyor,
       HostedReplicas replicas,
       MetaClient meta,
-      RuleDriver.Reader reader,
+      RuleDriver.Groups data,
       Healer.Audit audit,
       Host host,
       Settings settings) {
@@ -94,13 +94,7 @@ public final class ControlLoops {
     ClusterDirectory directory = groups.directory();
     rules =
         new RuleDriver(
-            directory,
-            replicas,
-            meta,
-            reader,
-            surveyor.executor(),
-            host.level(),
-            settings.strict());
+            directory, replicas, meta, data, surveyor.executor(), host.level(), settings.strict());
     growth = new GrowthExecutor(replicas::leadsMeta, directory, surveyor, replicas::tellMeta);
     zones = new ZoneKeeper(groups, replicas, meta, host, settings.self(), settings.zone());
     defaults = new FirstDefaults(directory, meta, host.level());

@@ -13,6 +13,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.MetaClient;
 import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.membership.placement.HostedReplicas;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
@@ -20,14 +21,19 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.slot.SlotRule;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +50,7 @@ public final class RuleDriver {
   private final ClusterDirectory cluster;
   private final HostedReplicas replicas;
   private final MetaClient meta;
-  private final Reader reader;
+  private final Groups groups;
   private final Executor longQueries;
   private final MetaLevel level;
   private final boolean strict;
@@ -56,19 +62,28 @@ public final class RuleDriver {
     CompletableFuture<Replicated<Bytes>> read(String group, Query query, RequestOptions options);
   }
 
+  /** Proposes in any group. */
+  public interface Writer {
+    CompletableFuture<Replicated<Bytes>> write(
+        String group, Command command, RequestOptions options);
+  }
+
+  /** The way to the data groups. */
+  public record Groups(Reader reader, Writer writer) {}
+
   /** A cluster that this node founds gets hash tags unless the node is {@code strict}. */
   RuleDriver(
       ClusterDirectory cluster,
       HostedReplicas replicas,
       MetaClient meta,
-      Reader reader,
+      Groups groups,
       Executor longQueries,
       MetaLevel level,
       boolean strict) {
     this.cluster = cluster;
     this.replicas = replicas;
     this.meta = meta;
-    this.reader = reader;
+    this.groups = groups;
     this.longQueries = longQueries;
     this.level = level;
     this.strict = strict;
@@ -103,8 +118,51 @@ public final class RuleDriver {
     if (change.isInProgress() && replicas.leadsMeta()) {
       once(
           "check " + change.version(),
-          () -> check(map, 0, Bytes.EMPTY).thenCompose(obstacle -> report(change, obstacle)));
+          () -> check(map, 0, Bytes.EMPTY).thenCompose(obstacle -> conclude(map, obstacle)));
     }
+  }
+
+  private CompletableFuture<?> conclude(ClusterMap map, String obstacle) {
+    RuleChange change = map.sharding().ruleChange();
+    return change.isFenced() && obstacle.isEmpty()
+        ? alignRevisions(map).thenCompose(_ -> report(change, obstacle))
+        : report(change, obstacle);
+  }
+
+  /**
+   * Raises all groups to the highest revision. A name that was deleted leaves no trace, and must
+   * not get a lower one in its next group. Behind the fence, nobody can write such a name.
+   */
+  private CompletableFuture<?> alignRevisions(ClusterMap map) {
+    Map<String, CompletableFuture<Long>> revisions =
+        map.dataGroups().stream()
+            .map(GroupRecord::name)
+            .collect(Collectors.toMap(name -> name, this::revision));
+    return allOf(revisions.values().stream())
+        .thenCompose(_ -> {
+          long highest =
+              revisions.values().stream().mapToLong(CompletableFuture::join).max().orElse(0);
+          Command raise = new KernelCommand.Raise(highest, 0).toCommand();
+          return allOf(
+              revisions.entrySet().stream()
+                  .filter(group -> group.getValue().join() < highest)
+                  .map(group -> groups.writer().write(group.getKey(), raise, options())));
+        });
+  }
+
+  private CompletableFuture<Long> revision(String group) {
+    return groups
+        .reader()
+        .read(group, StampQuery.of(List.of()), options())
+        .thenApply(found -> StampQuery.result(found.value()).revision());
+  }
+
+  private static CompletableFuture<Void> allOf(Stream<? extends CompletableFuture<?>> steps) {
+    return CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private RequestOptions options() {
+    return RequestOptions.linearizable(Deadline.after(STEP_TIME), longQueries);
   }
 
   /** Pins often change right after a split, so their check is repeated until the trim has ended. */
@@ -150,9 +208,9 @@ public final class RuleDriver {
     }
     GroupRecord group = map.dataGroups().get(position);
     RuleCheck query = new RuleCheck(group.slots(), map.sharding().wantedRule(), from);
-    RequestOptions options = RequestOptions.linearizable(Deadline.after(STEP_TIME), longQueries);
-    return reader
-        .read(group.name(), query.toQuery(), options)
+    return groups
+        .reader()
+        .read(group.name(), query.toQuery(), options())
         .thenApply(done -> RuleCheck.Page.LAYOUT.decode(done.value()))
         .thenComposeAsync(
             page ->

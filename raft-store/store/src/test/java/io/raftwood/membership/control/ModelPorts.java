@@ -28,11 +28,13 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Family;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.StampQuery;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.slot.RoutingKey;
@@ -197,10 +199,20 @@ record ModelPorts(World world, ModelNode node, ModelProcess process)
           if (leader.ownership().epoch() != epoch) {
             throw unavailable(group);
           }
+          if (query.family() == Family.STAMP.id()) {
+            // The groups differ in their revisions, so that some are raised.
+            return new Replicated<>(
+                StampQuery.evaluate(query.payload(), group.hashCode() & 3, _ -> 0), 0, false);
+          }
           String obstacle = world.random.nextInt(20) == 0 ? "a key would move" : "";
           return new Replicated<>(
               RuleCheck.Page.LAYOUT.encode(new RuleCheck.Page(obstacle, Bytes.EMPTY)), 0, false);
         });
+  }
+
+  CompletableFuture<Replicated<Bytes>> raise(
+      String group, Command command, RequestOptions options) {
+    return at(group, _ -> new Replicated<>(Bytes.EMPTY, 0, false));
   }
 
   /** No group has a key. */

@@ -68,7 +68,7 @@ final class ModelProcess implements HostedReplicas {
             ports.surveyor(),
             this,
             ports,
-            ports::checkRule,
+            new RuleDriver.Groups(ports::checkRule, ports::raise),
             world.invariants,
             new ControlLoops.Host(
                 ports, world::nanos, world::millis, task -> world.soon(alive(task))),

@@ -158,6 +158,7 @@ public final class PartImport {
       survey.flush();
       requireRoom(survey);
     }
+    backup.ifPresent(verified -> verified.raiseRevisions(session));
     pace.expect(input.size());
     pace.limitFromNow();
     try (unfinished) {

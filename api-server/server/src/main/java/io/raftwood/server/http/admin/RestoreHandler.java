@@ -16,6 +16,7 @@ import io.raftwood.kv.redis.DatabaseSet;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.raft.entry.RevisionFloor;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
@@ -76,7 +77,7 @@ public final class RestoreHandler {
 
   private void begin(ApiExchange call) {
     Bytes id = id(call);
-    long revision = AdminParameters.number(call, "revision", REVISION_MAX);
+    long revision = floor(call);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     SlotRule rule = new SlotRule(AdminParameters.flag(call, "hash-tags"), pins(call));
     DatabaseSet unused =
@@ -94,6 +95,12 @@ public final class RestoreHandler {
                     begun.status() == RestoreResult.Status.DONE
                         ? adopt(rule, unused, id, call)
                         : CompletableFuture.completedFuture(reply(begun))));
+  }
+
+  /** The backup's cluster has gone on after its {@code revision}. */
+  private static long floor(ApiExchange call) {
+    long saved = AdminParameters.number(call, "revision", REVISION_MAX);
+    return RevisionFloor.beyond(saved, System.currentTimeMillis());
   }
 
   private static Map<Integer, Integer> pins(ApiExchange call) {
@@ -132,6 +139,10 @@ public final class RestoreHandler {
   }
 
   private void importItems(ApiExchange call) {
+    if (AdminParameters.optional(call, "revision").isPresent()) {
+      raise(call);
+      return;
+    }
     RestoreRule rule =
         switch (call.query().first("rule").orElse("newer")) {
           case "newer" -> RestoreRule.IMPORT;
@@ -146,6 +157,20 @@ public final class RestoreHandler {
       requireNamedTables(call.body());
     }
     put(call, NO_ID, rule);
+  }
+
+  /** It is an import without items, so that a node of 1.3.0 accepts it too. */
+  private void raise(ApiExchange call) {
+    long revision = floor(call);
+    if (!call.body().equals(ArchivePage.encodeItems(List.of()))) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "body");
+    }
+    respond(
+        call,
+        () ->
+            restores
+                .raise(revision, options(call))
+                .thenApply(_ -> RestoreResult.of(RestoreResult.Status.DONE)));
   }
 
   /** An import must not create a table whose name no client can use. A restore is not checked. */

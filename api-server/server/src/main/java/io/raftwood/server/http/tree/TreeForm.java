@@ -106,6 +106,7 @@ final class TreeForm {
   static TreeForm ofWrite(ApiExchange call) {
     TreeForm form = of(call);
     form.ignored.addAll(call.query().names());
+    Guard.REVISION.refuseMisspelled(form.ignored);
     form.refuseRecordOptions();
     if (call.header(IdempotencyKey.HEADER).isEmpty()) {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(form.ignored);
