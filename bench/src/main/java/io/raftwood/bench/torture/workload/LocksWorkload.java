@@ -4,6 +4,7 @@ import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.Findings;
 import io.raftwood.bench.torture.check.LockCheck;
 import io.raftwood.bench.torture.check.SlotNames;
+import io.raftwood.bench.torture.timeline.Timeline;
 import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.client.Database;
 import io.raftwood.client.Lock;
@@ -105,16 +106,28 @@ public final class LocksWorkload implements Workload {
     private final Raftwood cluster;
     private final Database database;
     private final Random random;
+    private final Timeline timeline;
+    private final int firstNode;
     private final List<Tenure> tenures = new ArrayList<>();
 
     Contender(Endpoints endpoints, int number) {
       cluster = connect(endpoints, number);
       database = cluster.database(endpoints.database());
       random = endpoints.choices(name(), number);
+      timeline = endpoints.timeline();
+      firstNode = number % endpoints.nodes().size();
     }
 
     @Override
     public boolean step() {
+      long start = timeline.now();
+      Timeline.End end = act();
+      // The library does not tell which node has served a call.
+      timeline.operation(name(), firstNode, start, end);
+      return end == Timeline.End.DONE;
+    }
+
+    private Timeline.End act() {
       try {
         switch (random.nextInt(20)) {
           case 0 -> database.deleteRange(Range.prefix(PREFIX + "item:" + random.nextInt(10, 100)));
@@ -125,10 +138,10 @@ public final class LocksWorkload implements Workload {
           case 8, 9, 10, 11 -> putItem();
           default -> anyTenure().ifPresent(this::write);
         }
-        return true;
+        return Timeline.End.DONE;
       } catch (RaftwoodException e) {
         history.add(e.toString());
-        return false;
+        return e instanceof OutcomeUnknownException ? Timeline.End.UNKNOWN : Timeline.End.REFUSED;
       }
     }
 
