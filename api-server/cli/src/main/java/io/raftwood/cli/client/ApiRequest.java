@@ -7,6 +7,7 @@ import io.raftwood.client.transport.Retry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A request to any node.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param type the content type of the body
  * @param idempotencyKey lets nodes recognize a write that is sent again
  * @param writes whether it changes data, so that a lost response leaves its outcome unknown
+ * @param revision that its record must have; 0 = the record must be absent
  */
 public record ApiRequest(
     Target target,
@@ -29,7 +31,8 @@ public record ApiRequest(
     String type,
     Optional<String> idempotencyKey,
     Retry retry,
-    boolean writes) {
+    boolean writes,
+    OptionalLong revision) {
   private static final String BYTES = "application/octet-stream";
   private static final String FORM = "application/x-www-form-urlencoded";
   private static final PercentEncoder BRACES = PercentEncoder.reserving("{}");
@@ -48,7 +51,16 @@ public record ApiRequest(
     String query = parts.length > 1 ? parts[1] : "";
     Retry retry = method.equals("GET") ? Retry.HEDGED : Retry.AT_MOST_ONCE;
     return new ApiRequest(
-        target, method, parts[0], query, Bytes.EMPTY, BYTES, Optional.empty(), retry, false);
+        target,
+        method,
+        parts[0],
+        query,
+        Bytes.EMPTY,
+        BYTES,
+        Optional.empty(),
+        retry,
+        false,
+        OptionalLong.empty());
   }
 
   /** A {@code POST} without an idempotency key. */
@@ -71,7 +83,8 @@ public record ApiRequest(
         BYTES,
         Optional.of(idempotencyKey),
         Retry.HEDGED,
-        true);
+        true,
+        OptionalLong.empty());
   }
 
   public ApiRequest with(String name, Bytes value) {
@@ -89,7 +102,8 @@ public record ApiRequest(
   /** Adds a parameter in which nodes decode only braces; the rest must be URL-safe. */
   public ApiRequest withPlain(String name, String value) {
     String more = joined(query, name, BRACES.encode(Bytes.utf8(value)));
-    return new ApiRequest(target, method, path, more, body, type, idempotencyKey, retry, writes);
+    return new ApiRequest(
+        target, method, path, more, body, type, idempotencyKey, retry, writes, revision);
   }
 
   /**
@@ -97,29 +111,57 @@ public record ApiRequest(
    * chooses, which older nodes know too.
    */
   public ApiRequest in(int database) {
-    String there = database == 0 || path.startsWith("/redis") ? path : "/db/" + database + path;
+    // A node of 1.3.0 would ignore the revision, but refuses a path with a database.
+    boolean plain = database == 0 && revision.isEmpty();
+    String there = plain || path.startsWith("/redis") ? path : "/db/" + database + path;
     return new ApiRequest(
-        target.in(database), method, there, query, body, type, idempotencyKey, retry, writes);
+        target.in(database),
+        method,
+        there,
+        query,
+        body,
+        type,
+        idempotencyKey,
+        retry,
+        writes,
+        revision);
+  }
+
+  public ApiRequest ifRevision(long expected) {
+    return new ApiRequest(
+        target,
+        method,
+        path,
+        query,
+        body,
+        type,
+        idempotencyKey,
+        retry,
+        writes,
+        OptionalLong.of(expected));
   }
 
   public ApiRequest withRetry(Retry policy) {
-    return new ApiRequest(target, method, path, query, body, type, idempotencyKey, policy, writes);
+    return new ApiRequest(
+        target, method, path, query, body, type, idempotencyKey, policy, writes, revision);
   }
 
   /** Marks a request that changes data, and is safe to repeat without a key of its own. */
   public ApiRequest writing() {
-    return new ApiRequest(target, method, path, query, body, type, idempotencyKey, retry, true);
+    return new ApiRequest(
+        target, method, path, query, body, type, idempotencyKey, retry, true, revision);
   }
 
   public ApiRequest withBody(Bytes content) {
     return new ApiRequest(
-        target, method, path, query, content, type, idempotencyKey, retry, writes);
+        target, method, path, query, content, type, idempotencyKey, retry, writes, revision);
   }
 
   /** Adds a field to the form-encoded body. The request must have no other kind of body. */
   public ApiRequest withField(String name, Bytes value) {
     Bytes form = Bytes.utf8(joined(body.toUtf8(), name, PercentEncoder.URL.encode(value)));
-    return new ApiRequest(target, method, path, query, form, FORM, idempotencyKey, retry, writes);
+    return new ApiRequest(
+        target, method, path, query, form, FORM, idempotencyKey, retry, writes, revision);
   }
 
   public ApiRequest withField(String name, String value) {
@@ -134,6 +176,9 @@ public record ApiRequest(
   Request wire() {
     Map<String, String> headers = new HashMap<>();
     idempotencyKey.ifPresent(key -> headers.put(Request.IDEMPOTENCY_KEY, key));
+    revision.ifPresent(at ->
+        headers.putAll(
+            at == 0 ? Map.of("If-None-Match", "*") : Map.of("If-Match", "\"" + at + "\"")));
     if (!method.equals("GET")) {
       headers.put("Content-Type", type);
     }

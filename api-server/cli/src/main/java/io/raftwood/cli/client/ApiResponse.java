@@ -21,6 +21,7 @@ public record ApiResponse(
     int status,
     String error,
     OptionalLong version,
+    OptionalLong revision,
     OptionalLong ttl,
     boolean stale,
     Copies copies,
@@ -40,6 +41,7 @@ public record ApiResponse(
         response.status(),
         response.error(),
         response.number("Version"),
+        revision(response.header("ETag")),
         response.number("Ttl"),
         response.stale(),
         new Copies(
@@ -47,6 +49,12 @@ public record ApiResponse(
             response.number("Version2"),
             response.number("Val-Offset")),
         Bytes.wrap(response.body()));
+  }
+
+  private static OptionalLong revision(String tag) {
+    return tag.matches("\"\\d{1,18}\"")
+        ? OptionalLong.of(Long.parseLong(tag.replace("\"", "")))
+        : OptionalLong.empty();
   }
 
   /** Whether the status is 200, without an {@code Error}. */

@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "  1  rejected or failed",
       "  2  the command line is wrong, nothing was sent",
       "  3  the cluster is unavailable, nothing was changed",
-      "  5  version conflict: the record's version is not --ver; txn: a condition does not hold",
+      "  5  conflict: the record is not as --ver or --if-revision says; txn: a condition does not hold",
       "  6  outcome unknown: the write may have taken effect",
       "  7  not found",
       "  8  get2 and other comparisons: two replicas hold different copies",

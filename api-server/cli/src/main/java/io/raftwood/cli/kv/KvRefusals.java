@@ -25,6 +25,9 @@ final class KvRefusals implements ApiRefusals {
             target.text() + " does not exist; '" + target.listing() + "' shows what exists");
       case "gone":
         return gone(detail);
+      case "precondition-failed":
+        return new CommandFailedException(
+            ExitCode.CONFLICT, error, unmet(target, reply.revision()));
       case "version-conflict":
         return new CommandFailedException(ExitCode.CONFLICT, error, conflict(target, reply));
       default:
@@ -48,6 +51,12 @@ final class KvRefusals implements ApiRefusals {
         "cannot resume, changes would be missing: "
             + text
             + "; '--from start' starts with the current state");
+  }
+
+  private static String unmet(Target target, OptionalLong revision) {
+    String found =
+        revision.isPresent() ? " has revision " + revision.getAsLong() : " has no revision";
+    return target.text() + found + ": nothing was changed";
   }
 
   private static String conflict(Target target, ApiResponse reply) {

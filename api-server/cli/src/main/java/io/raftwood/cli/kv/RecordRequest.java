@@ -115,6 +115,7 @@ record RecordRequest(CommandSession session, ApiRequest request, List<Cell> name
 
   private List<Cell> row(ApiResponse reply, Cell... cells) {
     List<Cell> row = row(cells);
+    reply.revision().ifPresent(revision -> row.add(Cell.of("revision", revision)));
     reply.ttl().ifPresent(seconds -> row.add(Cell.of("ttl", seconds)));
     return row;
   }

@@ -157,7 +157,7 @@ class KvCommandTest {
     CliRun.withInput(bytes("\u001b[31mred\u0000\\ \n"), args("put k -"));
     CliRun table = CliRun.onTerminal(args("get k"));
     assertThat(table.out().lines().map(line -> line.replaceAll(" +", " ")))
-        .containsExactly("KEY VERSION VALUE", "k 1 \\x1b[31mred\\x00\\\\ \\n");
+        .containsExactly("KEY VERSION REVISION VALUE", "k 1 1 \\x1b[31mred\\x00\\\\ \\n");
     CliRun.withInput(bytes("v"), args("put k -"));
     assertThat(CliRun.onTerminal(args("get k -o raw")).out()).isEqualTo("v\n");
     assertThat(done("get k -o raw").out()).isEqualTo("v");

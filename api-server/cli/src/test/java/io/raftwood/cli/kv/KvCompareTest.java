@@ -38,7 +38,7 @@ class KvCompareTest {
     assertThat(kv("set", "has2", "s", "m").out()).isEqualTo("1\n");
     assertThat(kv("zset", "score2", "z", "m").out()).isEqualTo("60");
     assertThat(kv("get2", "k", "-o", "json").out())
-        .isEqualTo("{\"key\":\"k\",\"version\":1,\"value\":\"one\"}\n");
+        .isEqualTo("{\"key\":\"k\",\"version\":1,\"revision\":1,\"value\":\"one\"}\n");
     assertThat(kv("get2", "nosuch").exitCode()).isEqualTo(7);
   }
 

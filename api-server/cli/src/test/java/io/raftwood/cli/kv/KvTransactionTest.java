@@ -6,6 +6,7 @@ import io.raftwood.cli.CliRun;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,26 @@ class KvTransactionTest {
         .containsExactly(
             "{\"status\":200,\"branch\":\"else\",\"unmet-line\":1}",
             "{\"status\":200,\"version\":1,\"rev\":1,\"body\":\"é\"}");
+  }
+
+  @Test
+  void aWriteCanDependOnTheRevisionThatAReadShows() {
+    assertThat(kv("put k a --if-revision 0").exitCode()).isZero();
+    assertThat(kv("get k -o json").out()).contains("\"revision\":1,");
+    assertThat(kv("put k b --if-revision 1 -o json").out()).contains("\"revision\":2");
+
+    for (String late : List.of("put k c --if-revision 0", "del k --if-revision 1")) {
+      CliRun refused = kv(late);
+      assertThat(refused.exitCode()).isEqualTo(5);
+      assertThat(refused.err()).contains("has revision 2: nothing was changed");
+    }
+    assertThat(kv("del k l --if-revision 2").exitCode()).isEqualTo(2);
+    assertThat(kv("del k --if-revision -1").exitCode()).isEqualTo(2);
+    assertThat(kv("get k").out()).isEqualTo("b");
+  }
+
+  private CliRun kv(String command) {
+    return CliRun.of(("kv " + command + " -e " + node.address()).split(" "));
   }
 
   @Test

@@ -101,9 +101,11 @@ record HttpContext(
 
   /** Refuses a write that would ignore a conditional header, unless the original does so too. */
   private Route guarded(Route route, HttpServerExchange exchange) {
-    if (!route.changes()
-        || route.family().writesOneRecord()
-        || settings.dialect().strict() && route.family().ofHustdb()) {
+    boolean exempt =
+        settings.dialect().strict()
+            ? route.family().ofHustdb() && route.database().isEmpty()
+            : route.family().writesOneRecord();
+    if (exempt || !route.changes()) {
       return route;
     }
     return Preconditions.firstHeader(exchange)

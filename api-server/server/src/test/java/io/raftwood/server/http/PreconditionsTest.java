@@ -221,6 +221,8 @@ class PreconditionsTest {
 
     assertThat(summary(ask("/put?key=k&val=1&rev=9", "If-Match: 9"))).isEqualTo("200 ");
     assertThat(summary(ask("/get?key=k", "If-None-Match: *"))).isEqualTo("200 ");
+    assertThat(ask("/db/0/del?key=k", "If-Match: *").header("Error"))
+        .isEqualTo("unsupported-precondition:If-Match");
     assertThat(post("/txn", "{}", "If-Match: *").header("Error"))
         .isEqualTo("unsupported-precondition:If-Match");
   }
