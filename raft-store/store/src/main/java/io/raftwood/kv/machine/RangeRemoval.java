@@ -37,10 +37,7 @@ record RangeRemoval(ApplyContext context, IntConsumer expired) {
   private static final int NEXT_BYTES_MAX = 1024;
 
   KvResult run(DeleteRange command) {
-    Ownership ownership = context.ownership();
-    if (command.atomic()
-        && !ownership.slots().equals(SlotRange.ALL)
-        && command.isSpread(ownership.rule())) {
+    if (command.atomic() && isSpread(command)) {
       return new KvResult.Spread();
     }
     if (!context.budget().isLeft()) {
@@ -61,6 +58,11 @@ record RangeRemoval(ApplyContext context, IntConsumer expired) {
       SharedMark.set(context);
     }
     return new KvResult.Removed(count, next, context.budget().entryIndex());
+  }
+
+  private boolean isSpread(DeleteRange command) {
+    Ownership ownership = context.ownership();
+    return !ownership.slots().equals(SlotRange.ALL) && command.isSpread(ownership.rule());
   }
 
   /** Adds the records that fit the command to {@code found}; returns where the others begin. */
