@@ -165,6 +165,8 @@ class DatabaseLimitsTest {
                 error("txn", lines),
                 error("batch?atomic=true", lines)))
         .containsOnly("database-full");
+    assertThat(errorIfPresent("put?key=k&val=w")).isEqualTo("database-full");
+    assertThat(errorIfPresent("del?key=none")).isEqualTo("precondition-failed");
     assertThat(ask("get?key=k", "").text()).isEqualTo("v");
     assertThat(ask("batch", lines).text().lines())
         .satisfiesExactly(
@@ -175,6 +177,16 @@ class DatabaseLimitsTest {
     assertThat(error("delrange?prefix=none", "")).isEmpty();
     assertThat(error("dt/drop", "tree_id=oak")).isEmpty();
     Await.until("room", Cluster.READY_LIMIT, () -> error("put?key=k&val=v", "").isEmpty());
+  }
+
+  private static String errorIfPresent(String call) throws IOException {
+    List<HttpReply.Header> present = List.of(new HttpReply.Header("If-Match", "*"));
+    try (HustdbClient client = cluster.client(1, Cluster.READY_LIMIT)) {
+      return client
+          .request("POST", "/db/7/" + call, present, new byte[0])
+          .header("Error")
+          .orElse("");
+    }
   }
 
   private static HttpReply ask(String call, String body) throws IOException {
