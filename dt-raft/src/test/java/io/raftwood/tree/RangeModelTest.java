@@ -19,6 +19,7 @@ import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,10 +108,10 @@ class RangeModelTest {
 
   private List<Bytes> keys(Place place, TreeBounds given, Bytes prefix, boolean reverse) {
     NavigableMap<Bytes, Bytes> walk = reverse ? model.get(place).descendingMap() : model.get(place);
-    int sign = reverse ? -1 : 1;
+    Comparator<Bytes> order = reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
     return walk.keySet().stream()
-        .filter(key -> given.from().isEmpty() || sign * key.compareTo(given.from()) > 0)
-        .filter(key -> given.to().isEmpty() || sign * key.compareTo(given.to()) <= 0)
+        .filter(key -> given.from().isEmpty() || order.compare(key, given.from()) > 0)
+        .filter(key -> given.to().isEmpty() || order.compare(key, given.to()) <= 0)
         .filter(key -> key.startsWith(prefix))
         .toList();
   }
