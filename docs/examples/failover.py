@@ -7,15 +7,18 @@ import threading
 import time
 import uuid
 from collections.abc import Iterator
+from urllib.parse import quote, urlencode
 
 import requests
 
 # With these, another attempt may succeed.
-TRANSIENT = {"outcome-unknown", "no-quorum", "overloaded", "not-ready", "node-unavailable", "password-delayed"}
+TRANSIENT = {"outcome-unknown", "no-quorum", "overloaded", "not-ready", "node-unavailable", "password-delayed",
+             "too-many-watchers"}
 # These may come from a write that takes effect.
-IN_DOUBT = {"outcome-unknown", "internal-fault"}
+IN_DOUBT = {"outcome-unknown", "internal-fault", "partial"}
 # These come from the stored data, so all attempts with one idempotency key get the same.
-RESULTS = {"", "not-found", "version-conflict", "precondition-failed", "call-refused", "wrong-kind", "not-a-number"}
+RESULTS = {"", "not-found", "version-conflict", "precondition-failed", "call-refused", "wrong-kind", "not-a-number",
+           "out-of-range", "no-expiry", "no-such-tree", "no-such-node", "compare-failed", "idempotency-key-reused"}
 
 
 class Unavailable(Exception):
@@ -52,13 +55,15 @@ class Raftwood:
     def _send(self, method: str, path: str, params: dict, body: bytes = b"", key: str = "") -> requests.Response:
         deadline = time.monotonic() + self.timeout
         in_doubt, error = False, ""
+        query = urlencode(params, safe=":", quote_via=quote)  # To a node, the usual "+" is no space.
         while time.monotonic() < deadline:
             headers = {"X-Request-Id": uuid.uuid4().hex} | ({"Idempotency-Key": key} if key else {})
             try:
-                response = self.http.request(
-                    method, f"{self.urls[0]}/{path}", params=params, data=body, headers=headers, timeout=5)
-                # Only a node echoes the ID. A proxy's response says nothing about the request.
-                from_node = response.headers.get("X-Request-Id") == headers["X-Request-Id"]
+                response = self.http.request(method, f"{self.urls[0]}/{path}?{query}", data=body, headers=headers,
+                                             timeout=5, allow_redirects=False)
+                # A proxy's response says nothing about the request. Some echo the ID too, but none has an Error.
+                from_node = response.headers.get("X-Request-Id") == headers["X-Request-Id"] and (
+                    response.status_code == 200 or "Error" in response.headers)
             except requests.RequestException:
                 from_node = False
             error = response.headers.get("Error", "").partition(":")[0] if from_node else "outcome-unknown"
