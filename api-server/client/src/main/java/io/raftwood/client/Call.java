@@ -26,6 +26,10 @@ record Call(String route, Map<String, byte[]> fields) {
   }
 
   static byte[] utf8(String text) {
+    // It would become a question mark, and so name another key.
+    if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+      throw new IllegalArgumentException("the text has half of a surrogate pair");
+    }
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
@@ -47,7 +51,8 @@ record Call(String route, Map<String, byte[]> fields) {
 
   Call with(String name, byte[] value) {
     Map<String, byte[]> more = new LinkedHashMap<>(fields);
-    more.put(name, Objects.requireNonNull(value, name));
+    // Ranges, watches and late attempts read it after its owner may have changed it.
+    more.put(name, Objects.requireNonNull(value, name).clone());
     return new Call(route, more);
   }
 

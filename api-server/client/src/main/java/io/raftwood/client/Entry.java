@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param key the key, field or member
  * @param value a sorted set's score is decimal text, and a set's member has an empty one
  * @param revision identifies its last write, and never repeats. It is 0 where the cluster does not
- *     tell it: in the ranges of trees, and from {@code get} with {@code hustdb.strict}
+ *     tell it: in the ranges of trees, in those by rank or score, and from {@code get} with {@code
+ *     hustdb.strict}
  * @param expiresIn the time left, rounded up to seconds. It is empty without an expiry, and not
  *     told in a sorted set's ranges by rank or score, or by {@code get} with {@code hustdb.strict}
  */

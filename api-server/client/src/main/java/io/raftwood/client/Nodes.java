@@ -15,29 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A client's way to the cluster, which turns failures into its exceptions. Thread-safe. */
 final class Nodes {
-  /** Refusals that are decided at apply, and so are remembered under the idempotency key. */
-  private static final Set<String> APPLIED =
-      Set.of(
-          "not-found",
-          "wrong-kind",
-          "not-a-number",
-          "out-of-range",
-          "no-expiry",
-          "no-such-tree",
-          "compare-failed",
-          "call-refused");
-
-  /** These may pass, and a later attempt then gets the outcome of an earlier one. */
-  private static final Set<String> FULL = Set.of("disk-full", "database-full");
-
-  /** With these, a write may have been applied, or a part of it. */
-  private static final Set<String> INCONCLUSIVE = Set.of(DataPolicy.DEFECT, "partial");
-
   private final Transport transport;
   private final Failover failover;
   private final Duration timeout;
@@ -48,17 +29,7 @@ final class Nodes {
 
   private volatile boolean closed;
 
-  private record Policy(Duration timeout) implements DataPolicy {
-    @Override
-    public boolean settles(Response reply) {
-      return reply.ok() || APPLIED.contains(reply.errorToken());
-    }
-
-    @Override
-    public boolean isHopeless(Response reply) {
-      return !PASSING.contains(reason(reply)) && !FULL.contains(reply.errorToken());
-    }
-  }
+  private record Policy(Duration timeout) implements DataPolicy {}
 
   Nodes(
       List<String> endpoints, Transport http, Duration timeout, Optional<Consistency> consistency) {
@@ -93,24 +64,22 @@ final class Nodes {
       reply = failover.sendAndPreferResponder(request, new Policy(limit));
     } catch (UnsettledException e) {
       throw request.writes() && e.findings().mayBeDone()
-          ? unknown(request, e.reasons())
+          ? unknown(request, e)
           : unavailable(request, e);
     }
     if (reply.ok() || List.of(expected).contains(reply.errorToken())) {
       return reply;
     }
-    throw request.writes() && INCONCLUSIVE.contains(reply.errorToken())
-        ? unknown(request, " " + reply.error())
-        : refused(request, reply);
+    throw refused(request, reply);
   }
 
   ResponseStream stream() {
     return new ResponseStream(failover.endpoints(), transport, timeout);
   }
 
-  private static RaftwoodException unknown(Request request, String reasons) {
+  private static RaftwoodException unknown(Request request, UnsettledException e) {
     return new OutcomeUnknownException(
-        request.path() + ": the write may have taken effect, or may still:" + reasons);
+        request.path() + ": the write may have taken effect, or may still:" + e.reasons());
   }
 
   static RaftwoodException unavailable(Request request, UnsettledException e) {

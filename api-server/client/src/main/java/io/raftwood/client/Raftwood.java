@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
@@ -60,6 +62,9 @@ public final class Raftwood implements AutoCloseable {
 
   /** The settings of a client. Not thread-safe. */
   public static final class Builder {
+    private static final Pattern ENDPOINT =
+        Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::([0-9]{1,5}))?");
+
     private final List<String> endpoints;
     private Map<String, String> headers = Map.of();
     private Optional<SSLContext> tls = Optional.empty();
@@ -71,8 +76,12 @@ public final class Raftwood implements AutoCloseable {
         throw new IllegalArgumentException("no endpoints");
       }
       for (String endpoint : endpoints) {
-        if (!NodeUrl.bare(endpoint).matches("([\\w.-]+|\\[[\\p{XDigit}:.]+])(:[0-9]{1,5})?")) {
-          throw new IllegalArgumentException("'" + endpoint + "' is not [http[s]://]host:port");
+        Matcher parts = ENDPOINT.matcher(NodeUrl.bare(endpoint));
+        if (!parts.matches()
+            || parts.group(1) != null && Integer.parseInt(parts.group(1)) > 0xffff) {
+          // What precedes an @ may be a password.
+          String shown = endpoint.replaceFirst("(?s).*@", "...@");
+          throw new IllegalArgumentException("'" + shown + "' is not [http[s]://]host:port");
         }
       }
       this.endpoints = endpoints.stream().distinct().toList();
@@ -87,7 +96,7 @@ public final class Raftwood implements AutoCloseable {
       return this;
     }
 
-    /** The credentials, if the nodes require authentication. */
+    /** The credentials. They go unencrypted to an endpoint without {@code https://}. */
     public Builder user(String name, String password) {
       headers =
           Map.of(

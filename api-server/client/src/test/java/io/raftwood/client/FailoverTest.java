@@ -12,9 +12,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.client.ScriptedNodes.Seen;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,7 @@ class FailoverTest {
             nodes.dead(),
             nodes.node(lost()),
             nodes.node(error("no-quorum")),
+            nodes.node(error("password-delayed:8 s")),
             nodes.node(error("outcome-unknown")),
             nodes.node(foreign(200)),
             nodes.node(error("unknown-path")),
@@ -44,14 +49,14 @@ class FailoverTest {
 
     assertThat(db.hash("h").increment("f", 5)).isEqualTo(5);
 
-    assertThat(nodes.seen).extracting(Seen::node).containsExactly(1, 2, 3, 4, 5, 6, 7);
+    assertThat(nodes.seen).extracting(Seen::node).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
     assertThat(nodes.seen).allMatch(one -> one.uri().startsWith("/db/0/hincrby?"));
     String key = nodes.seen.getFirst().key();
     assertThat(nodes.seen).extracting(Seen::key).doesNotContainNull().containsOnly(key);
 
     nodes.seen.clear();
     db.hash("h").increment("f", 5);
-    assertThat(nodes.seen).extracting(Seen::node).as("it stays with the node").containsExactly(7);
+    assertThat(nodes.seen).extracting(Seen::node).as("it stays with the node").containsExactly(8);
     assertThat(nodes.seen.getFirst().key()).isNotEqualTo(key);
   }
 
@@ -103,6 +108,57 @@ class FailoverTest {
   void anInternalFaultLeavesAWriteUnknown() throws IOException {
     assertThatThrownBy(() -> nodes.patient(nodes.node(error("internal-fault"))).put("k", "v"))
         .isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void anInternalFaultIsNotForgottenWhenASlowerAttemptIsRefused() throws IOException {
+    CountDownLatch faulted = new CountDownLatch(1);
+    Database db =
+        nodes.patient(
+            nodes.node(exchange -> {
+              faulted.await();
+              error("forbidden:write").respond(exchange);
+            }),
+            nodes.node(exchange -> {
+              error("internal-fault").respond(exchange);
+              faulted.countDown();
+            }));
+
+    assertThatThrownBy(() -> db.put("k", "v")).isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void aLargeWriteToANodeThatReadsNothingEndsWithItsCall() throws IOException {
+    byte[] value = new byte[30_000_000];
+    try (ServerSocket frozen = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      Database db = nodes.hasty("127.0.0.1:" + frozen.getLocalPort());
+
+      assertThatThrownBy(() -> db.put("k", value)).isInstanceOf(OutcomeUnknownException.class);
+
+      try (Socket thawed = frozen.accept()) {
+        assertThat(thawed.getInputStream().readNBytes(value.length).length)
+            .isLessThan(value.length);
+      }
+    }
+  }
+
+  @Test
+  void anArrayMayBeReusedOnceItIsPassed() throws IOException {
+    Database db = nodes.patient(nodes.node(ok("{\"deleted\":0}")));
+    byte[] buffer = {'a'};
+    Range range = Range.prefix(buffer);
+    buffer[0] = 'b';
+
+    db.deleteRange(range);
+
+    assertThat(nodes.seen).extracting(Seen::body).containsExactly("prefix=a");
+  }
+
+  @Test
+  void aPasswordInAnEndpointIsNotRepeated() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Raftwood.builder("https://shop:secret@127.0.0.1:8082"))
+        .withMessageNotContaining("secret");
   }
 
   @Test
@@ -185,6 +241,8 @@ class FailoverTest {
             () -> db.put("k", "v", WriteOptions.ifRevision(0)),
             () -> db.put("k", "v", WriteOptions.ttl(Duration.ZERO)),
             () -> Op.treePut("t", "k", "v").expiresIn(Duration.ofSeconds(1)),
+            () -> db.deleteRange(Range.prefix("half of a pair: \ud83d")),
+            () -> Raftwood.builder("127.0.0.1:65536"),
             () -> Raftwood.builder(node + "/db/3"),
             () -> Raftwood.builder(node).tls(tls),
             () -> Raftwood.builder(node).timeout(Duration.ofMinutes(6)),

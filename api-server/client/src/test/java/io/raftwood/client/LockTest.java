@@ -44,7 +44,7 @@ class LockTest {
         nodes.patient(
             nodes.node(
                 lost(),
-                error("password-delayed:1"),
+                error("unauthorized"),
                 ACQUIRED,
                 exchange -> {
                   ACQUIRED.respond(exchange);

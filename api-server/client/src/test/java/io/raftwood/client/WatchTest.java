@@ -52,6 +52,19 @@ class WatchTest {
         .containsExactly("now", "c1", "c1");
   }
 
+  /** A proxy may end its response in good order when the node dies in the middle of a line. */
+  @Test
+  void aLineThatBreaksOffIsReadAgain() throws IOException {
+    Database db =
+        nodes.patient(
+            nodes.node(ok(PROGRESS + put("c1").substring(0, 30)), ok(put("c1")), nodes.frozen()));
+
+    try (Watch watch = db.watch("a", Watch.fromNow())) {
+      assertThat(watch.iterator().next().cursor()).isEqualTo("c1");
+    }
+    assertThat(nodes.seen.get(1).body()).endsWith("from=c0");
+  }
+
   @Test
   void aWatchThatCannotBeginFailsAtOnce() throws IOException {
     assertThatThrownBy(

@@ -6,6 +6,7 @@ import io.raftwood.cli.command.ExitCode;
 /** The failures for a request that no node could serve. */
 final class UnavailableMessage {
   private static final String CHECK = "'raftwood admin status' shows the leaders and alarms";
+  private static final String DELAYED = "password-delayed";
 
   private UnavailableMessage() {}
 
@@ -20,7 +21,7 @@ final class UnavailableMessage {
     return CommandFailedException.advised(
         ExitCode.UNAVAILABLE,
         request.target().text() + ": no node could serve the request" + done + ":" + reasons,
-        next);
+        reasons.contains(DELAYED) ? AuthFailures.advice(DELAYED, true).orElseThrow() : next);
   }
 
   /** The write was rejected for lack of disk space. */

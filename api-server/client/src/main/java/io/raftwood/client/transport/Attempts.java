@@ -2,14 +2,22 @@ package io.raftwood.client.transport;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** The attempts of one request. Not thread-safe. */
 final class Attempts {
   static final String UNKNOWN = "outcome-unknown";
+
+  /** It may strike after the commit, and a retry would only repeat it. */
+  private static final String DEFECT = "internal-fault";
+
+  /** A body of this size fits into the socket's buffers, so writing it cannot block. */
+  private static final int BUFFERED_BYTES = 16 * 1024;
 
   /** A node responds within ten seconds, by default, if it can. */
   private static final Duration ATTEMPT = Duration.ofSeconds(12);
@@ -21,6 +29,7 @@ final class Attempts {
 
   private final ParallelRequests<Response> questions = new ParallelRequests<>();
   private final Map<String, String> reasons = new LinkedHashMap<>();
+  private final List<Thread> uploads = new ArrayList<>();
   private final long start = System.nanoTime();
   private final Transport http;
   private final RetryPolicy policy;
@@ -49,6 +58,8 @@ final class Attempts {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw unsettled();
+    } finally {
+      uploads.forEach(Thread::interrupt);
     }
   }
 
@@ -61,6 +72,8 @@ final class Attempts {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    } finally {
+      uploads.forEach(Thread::interrupt);
     }
     throw unsettled();
   }
@@ -126,7 +139,17 @@ final class Attempts {
     }
     Duration timeout = attemptTimeout();
     reasons.put(endpoint, "no response");
-    questions.ask(endpoint, timeout, () -> http.send(endpoint, request, timeout));
+    Executor threads =
+        request.body().length > BUFFERED_BYTES ? this::upload : ParallelRequests.THREADS;
+    questions.ask(endpoint, timeout, threads, () -> http.send(endpoint, request, timeout));
+  }
+
+  /**
+   * No timeout ends the write to a node that reads nothing, and only on a virtual thread does an
+   * interrupt. Others stay on platform threads, which a busy application cannot hold up.
+   */
+  private void upload(Runnable attempt) {
+    uploads.add(Thread.ofVirtual().name("raftwood-request").start(attempt));
   }
 
   /** The delay before the next node is tried; for hedged requests, all fit in half the time. */
@@ -162,7 +185,7 @@ final class Attempts {
     }
     reply = next.response().get();
     reachable = true;
-    if (reply.error().equals(UNKNOWN)) {
+    if (reply.error().equals(UNKNOWN) || request.writes() && reply.error().equals(DEFECT)) {
       inDoubt = Optional.of(reply.endpoint());
       mayBeDone = true;
     }

@@ -1,9 +1,11 @@
 package io.raftwood.client.transport;
 
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.SequenceInputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -54,15 +56,32 @@ public final class Exchange {
     }
   }
 
-  /** Passes the body's lines to {@code lines} until it returns false, and closes the connection. */
+  /**
+   * Passes the body's lines to {@code lines} until it returns false, and closes the connection.
+   *
+   * @throws IOException also if the body ends before that
+   */
   void stream(Predicate<String> lines) throws IOException {
+    // At an ordinary end, the reader would return a line that has broken off as a whole one.
+    InputStream end =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            throw new EOFException("the node closed the stream");
+          }
+
+          @Override
+          public int read(byte[] bytes, int offset, int length) throws IOException {
+            return read();
+          }
+        };
     try {
+      InputStream body = new SequenceInputStream(connection.getInputStream(), end);
       BufferedReader reader =
-          new BufferedReader(
-              new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
-      String line = reader.readLine();
-      while (line != null && lines.test(line)) {
-        line = reader.readLine();
+          new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
+      boolean wanted = true;
+      while (wanted) {
+        wanted = lines.test(reader.readLine());
       }
     } finally {
       abort();

@@ -58,6 +58,7 @@ public record HttpTransport(String client, Map<String, String> headers, Tls tls)
       throw new IOException("the response is not HTTP");
     }
     if (TlsFailure.WANTED.equals(connection.getHeaderField("Error"))) {
+      connection.disconnect();
       throw new NotSentException(TlsFailure.wanted(endpoint, tls));
     }
     if (!RequestEcho.isFromNode(connection, status, id, request.path())) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,7 @@ public final class ParallelRequests<A> {
   public static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Daemon threads without a bound: one that hangs is abandoned, and another is created. */
-  private static final ExecutorService THREADS =
+  static final Executor THREADS =
       Executors.newCachedThreadPool(
           Thread.ofPlatform().daemon().name("raftwood-request").factory());
 
@@ -63,7 +63,8 @@ public final class ParallelRequests<A> {
       Collection<String> endpoints, Duration limit, Function<String, Query<A>> question)
       throws InterruptedException {
     ParallelRequests<A> questions = new ParallelRequests<>();
-    endpoints.forEach(endpoint -> questions.ask(endpoint, limit, question.apply(endpoint)));
+    endpoints.forEach(
+        endpoint -> questions.ask(endpoint, limit, THREADS, question.apply(endpoint)));
     Map<String, Result<A>> all = new LinkedHashMap<>();
     while (questions.awaitsSomebody()) {
       questions.next(limit).ifPresent(response -> all.put(response.endpoint(), response));
@@ -72,7 +73,7 @@ public final class ParallelRequests<A> {
   }
 
   /** Starts a request to {@code endpoint} that times out after {@code limit}. */
-  void ask(String endpoint, Duration limit, Query<A> question) {
+  void ask(String endpoint, Duration limit, Executor threads, Query<A> question) {
     open.add(endpoint);
     CompletableFuture<A> future = new CompletableFuture<>();
     future
@@ -83,7 +84,7 @@ public final class ParallelRequests<A> {
                     endpoint,
                     Optional.ofNullable(response),
                     Optional.ofNullable(failure).map(cause -> reason(cause, limit)))));
-    THREADS.execute(() -> {
+    threads.execute(() -> {
       try {
         future.complete(question.ask());
       } catch (IOException | RuntimeException e) {

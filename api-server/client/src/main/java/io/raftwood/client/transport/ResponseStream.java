@@ -31,7 +31,6 @@ public final class ResponseStream {
   private final Map<String, String> reasons = new LinkedHashMap<>();
 
   private boolean reachable;
-  private boolean ended;
   private long lostAt;
 
   /** Is told when a stream that had worked moves on to another node. */
@@ -62,10 +61,10 @@ public final class ResponseStream {
       String end;
       try {
         Optional<Response> refusal = followOne(endpoint, next.get(), lines);
-        if (ended || refusal.filter(reply -> !isPassing(reply)).isPresent()) {
+        if (refusal.filter(ResponseStream::isPassing).isEmpty()) {
           return refusal;
         }
-        end = refusal.map(Response::error).orElse("the node closed the stream");
+        end = refusal.get().error();
       } catch (IOException e) {
         reachable |= Attempts.isReachable(e);
         end = Transport.reason(e);
@@ -93,14 +92,13 @@ public final class ResponseStream {
     }
     exchange.stream(line -> {
       reasons.clear();
-      ended = !lines.test(line);
-      return !ended;
+      return lines.test(line);
     });
     return Optional.empty();
   }
 
   private static boolean isPassing(Response reply) {
-    return DataPolicy.PASSING.contains(reply.errorToken()) || reply.errorToken().equals(FULL);
+    return DataPolicy.isPassing(reply) || reply.errorToken().equals(FULL);
   }
 
   /** Pauses once all nodes have failed; fails after the limit, or at once if none was reached. */

@@ -204,6 +204,27 @@ class JavaClientTest {
   }
 
   @Test
+  void whatIsTooLongIsRefusedRatherThanUnknown() {
+    assertThatThrownBy(() -> db.put("k".repeat(100_000), "v")).isInstanceOf(RefusedException.class);
+    assertThatThrownBy(() -> db.put("java:large", new byte[(32 << 20) + 1]))
+        .isInstanceOf(RefusedException.class);
+  }
+
+  @Test
+  void aTreeIsWatchedUntilItIsDropped() {
+    Tree tree = db.tree("java:watched").create();
+    try (Watch watch = tree.watch(Range.prefix("é"), Watch.fromNow())) {
+      tree.put("other", "1");
+      tree.put("é +", "ü");
+      tree.drop();
+      Change put = watch.poll(LIMIT).orElseThrow();
+      assertThat(put.keyText()).isEqualTo("é +");
+      assertThat(put.text()).contains("ü");
+      assertThat(watch.poll(LIMIT)).map(Change::type).contains(Change.Type.DROPPED);
+    }
+  }
+
+  @Test
   void aTransactionTakesOneBranchOrNothing() {
     Tree tree = db.tree("{txn}t").create();
     db.txn()
