@@ -19,6 +19,7 @@ import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -220,6 +221,10 @@ final class RoutedBundle implements Bundle {
         counted = true;
         router.countTogether("/batch", inOrder.stream().map(Asked::owner).toList());
       }
+      if (!atomic && keys.isEmpty()) {
+        failRefused(commands.values(), router.rules()::refusal);
+        failRefused(queries.values(), router.rules()::refusal);
+      }
       commands.forEach((group, all) ->
           sendNext(parts(all, most(group, BundleCodec.COMMANDS_MAX), RoutedBundle::bytes)));
       queries.forEach((reading, all) ->
@@ -231,6 +236,19 @@ final class RoutedBundle implements Bundle {
     inOrder.clear();
     queries.clear();
     ordered.clear();
+  }
+
+  /** A request above the cluster's level must not take the independent ones beside it along. */
+  private static <T> void failRefused(
+      Collection<List<Asked<T>>> groups, Function<T, Optional<ReplicationException>> rule) {
+    for (List<Asked<T>> all : groups) {
+      all.removeIf(asked -> {
+        Optional<ReplicationException> refusal = rule.apply(asked.what());
+        refusal.ifPresent(asked.reply()::completeExceptionally);
+        return refusal.isPresent();
+      });
+    }
+    groups.removeIf(List::isEmpty);
   }
 
   private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {
@@ -297,11 +315,18 @@ final class RoutedBundle implements Bundle {
           fate.rolledBack = atomic && failure == null && BundleCodec.isRolledBack(done.value());
           Optional<List<Bytes>> some =
               failure == null && !fate.rolledBack ? beforeCrowded(part, done) : Optional.empty();
-          some.ifPresent(results -> parts.addFirst(part.subList(results.size(), part.size())));
+          // After the deadline the crowded commands stay without a result, and so are overloaded.
+          int ended =
+              some.filter(_ -> !part.getFirst().options().deadline().passed())
+                  .map(List::size)
+                  .orElse(part.size());
+          if (ended < part.size()) {
+            parts.addFirst(part.subList(ended, part.size()));
+          }
           // Send the next part before completing the replies.
           sendNext(parts);
           some.ifPresentOrElse(
-              results -> reply(part.subList(0, results.size()), results, done),
+              results -> reply(part.subList(0, ended), results, done),
               () -> settle(part, done, failure));
         });
   }
@@ -311,7 +336,7 @@ final class RoutedBundle implements Bundle {
    * of those before them. An atomic bundle is sent again only as a whole.
    */
   private Optional<List<Bytes>> beforeCrowded(List<Asked<Command>> part, Replicated<Bytes> done) {
-    if (keys.isPresent() || part.get(0).options().deadline().passed()) {
+    if (keys.isPresent()) {
       return Optional.empty();
     }
     List<Bytes> results;
@@ -393,7 +418,7 @@ final class RoutedBundle implements Bundle {
     }
     fail(
         part.subList(results.size(), part.size()),
-        new OverloadedException("the answers before it are too long"));
+        new OverloadedException("the requests before it have used up a budget"));
   }
 
   private static <T> void fail(List<Asked<T>> part, ReplicationException failure) {

@@ -14,6 +14,9 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
@@ -24,12 +27,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Writes that found their entry's budget used up are sent again. */
+/** Writes that found their entry's budget used up are sent again; refused ones are not sent. */
 class CrowdedWritesTest {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final Bytes CROWDED = CacheResultCodec.CROWDED;
@@ -43,6 +49,12 @@ class CrowdedWritesTest {
         @Override
         public boolean isShort(Query query) {
           return true;
+        }
+
+        @Override
+        public Optional<ReplicationException> refusal(Command command) {
+          boolean isNew = command.payload().toUtf8().contains("new");
+          return isNew ? Optional.of(new LevelTooLowException("new")) : Optional.empty();
         }
 
         @Override
@@ -102,6 +114,41 @@ class CrowdedWritesTest {
     bundle.send();
 
     assertThat(replies).extracting(reply -> reply.join().value()).containsExactly(DONE, CROWDED);
+  }
+
+  /** Every part has the result of the crowded one, which another family could not decode. */
+  @Test
+  void anAtomicBatchThatIsStillCrowdedAtItsDeadlineIsOverloaded() {
+    results(BundleCodec.results(List.of(CROWDED, CROWDED)));
+    List<CompletableFuture<Replicated<Bytes>>> replies =
+        IntStream.range(0, 2)
+            .mapToObj(i -> router.write(0, 1, Bytes.of(i), options(Duration.ZERO)))
+            .toList();
+    assertThat(bundle.split()).isEmpty();
+
+    bundle.send();
+
+    assertThat(replica.proposed).hasSize(1);
+    assertThat(replies)
+        .extracting(CompletableFuture::exceptionNow)
+        .hasOnlyElementsOfType(OverloadedException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteAboveTheLevelFailsTheOthersOnlyInAnAtomicBatch(boolean atomic) {
+    results(DONE);
+    CompletableFuture<Replicated<Bytes>> old = write(1).getFirst();
+    CompletableFuture<Replicated<Bytes>> refused =
+        router.write(0, 1, Bytes.utf8("new"), options(PATIENCE));
+    if (atomic) {
+      assertThat(bundle.split()).isEmpty();
+    }
+
+    bundle.send();
+
+    assertThat(refused.exceptionNow()).isInstanceOf(LevelTooLowException.class);
+    assertThat(old.state()).isEqualTo(atomic ? Future.State.FAILED : Future.State.SUCCESS);
   }
 
   @Test
