@@ -163,9 +163,14 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     if (tree.isEmpty()) {
       return new TreeResult.NoSuchTree();
     }
+    if (!context.budget().isLeft()) {
+      return command.whole()
+          ? new TreeResult.Crowded()
+          : new TreeResult.RangeDeleted(0, true, context.budget().entryIndex());
+    }
     Removable found = Removable.find(context, tree.get().number(), command);
     if (command.whole() && found.more()) {
-      return found.full() ? new TreeResult.RangeTooLong() : new TreeResult.Crowded();
+      return new TreeResult.RangeTooLong();
     }
     found.entries().forEach((key, stored) -> remove(command.tree(), tree.get(), key, stored));
     save(tree.get());

@@ -53,11 +53,11 @@ class RangeLimitsTest {
 
   @Test
   void hundredsOfDeletionsInOneEntryShareItsBudget() {
-    fill(12);
+    fill(13);
     List<TreeResult> results =
         apply(Collections.nCopies(300, DELETE)).stream().map(TreeResultCodec::decode).toList();
-    assertThat(results.subList(0, 10)).containsOnly(new TreeResult.RangeDeleted(1000, true, index));
-    assertThat(results.subList(10, 300)).containsOnly(new TreeResult.RangeDeleted(0, true, index));
+    assertThat(results.subList(0, 11)).containsOnly(new TreeResult.RangeDeleted(1000, true, index));
+    assertThat(results.subList(11, 300)).containsOnly(new TreeResult.RangeDeleted(0, true, index));
     assertThat(entries()).isEqualTo(2000);
     assertThat(result(DELETE)).isEqualTo(new TreeResult.RangeDeleted(1000, true, index));
     assertThat(result(DELETE)).isEqualTo(new TreeResult.RangeDeleted(1000, false, index));
@@ -66,18 +66,18 @@ class RangeLimitsTest {
 
   @Test
   void wholeDeletionsAreResentOnlyIfOthersHaveUsedTheBudget() {
-    fill(11);
-    List<Command> eleven = IntStream.range(0, 11).mapToObj(RangeLimitsTest::thousand).toList();
-    assertThat(TransactionCodec.result(apply(List.of(transaction(eleven))).getFirst()))
-        .isEqualTo(new TransactionResult.Refused(0, 11, TreeResultCodec.CROWDED));
-    assertThat(BundleCodec.isRolledBack(apply(List.of(BundleCodec.atomic(eleven))).getFirst()))
+    fill(12);
+    List<Command> twelve = IntStream.range(0, 12).mapToObj(RangeLimitsTest::thousand).toList();
+    assertThat(TransactionCodec.result(apply(List.of(transaction(twelve))).getFirst()))
+        .isEqualTo(new TransactionResult.Refused(0, 12, TreeResultCodec.CROWDED));
+    assertThat(BundleCodec.isRolledBack(apply(List.of(BundleCodec.atomic(twelve))).getFirst()))
         .isTrue();
-    assertThat(entries()).isEqualTo(11_000);
+    assertThat(entries()).isEqualTo(12_000);
 
-    List<Command> two = eleven.subList(9, 11);
+    List<Command> two = twelve.subList(10, 12);
     List<Bytes> results =
         apply(
-            List.of(transaction(eleven.subList(0, 9)), transaction(two), BundleCodec.atomic(two)));
+            List.of(transaction(twelve.subList(0, 10)), transaction(two), BundleCodec.atomic(two)));
     assertThat(TransactionCodec.result(results.get(1))).isEqualTo(new TransactionResult.Crowded());
     assertThat(BundleCodec.parts(results.get(2), 2)).containsOnly(TreeResultCodec.CROWDED);
     assertThat(entries()).isEqualTo(2000);
@@ -93,11 +93,11 @@ class RangeLimitsTest {
     assertThat(ask(new TreeQuery.Count(TREE, TreeBounds.ALL, 1000)))
         .isEqualTo(new TreeResult.Counted(64, true, key(63)));
     assertThat(result(thousand(0))).isEqualTo(new TreeResult.RangeTooLong());
-    assertThat(apply(List.of(DELETE, DELETE)).stream().map(TreeResultCodec::decode))
-        .containsExactly(
-            new TreeResult.RangeDeleted(8, true, index),
-            new TreeResult.RangeDeleted(0, true, index));
-    assertThat(entries()).isEqualTo(58);
+    List<TreeResult> results =
+        apply(Collections.nCopies(5, DELETE)).stream().map(TreeResultCodec::decode).toList();
+    assertThat(results.subList(0, 4)).containsOnly(new TreeResult.RangeDeleted(8, true, index));
+    assertThat(results.getLast()).isEqualTo(new TreeResult.RangeDeleted(0, true, index));
+    assertThat(entries()).isEqualTo(34);
   }
 
   @Test

@@ -269,7 +269,7 @@ public sealed interface TreeResult {
     }
   }
 
-  /** Earlier commands of the log entry have left too little of its budget; nothing changed. */
+  /** Earlier commands of the log entry have used up its budget; nothing changed. */
   record Crowded() implements TreeResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {

@@ -30,9 +30,6 @@ import java.util.function.IntConsumer;
  * @param expired is told the database of each expired key that is removed
  */
 record RangeRemoval(ApplyContext context, IntConsumer expired) {
-  /** A row's charge besides its bytes, which keeps a log entry to about 10,000 rows. */
-  private static final int ROW_BYTES = 3 << 10;
-
   /** Results are small, so they have only a prefix of the next name. No name is skipped by that. */
   private static final int NEXT_BYTES_MAX = 1024;
 
@@ -83,7 +80,7 @@ record RangeRemoval(ApplyContext context, IntConsumer expired) {
         }
         long size = (long) rows.key().length() + rows.value().length();
         bytes += size;
-        context.budget().take(ROW_BYTES + size);
+        context.budget().takeRangeRow(size);
         if (!ForeignRows.isForeign(context.ownership(), id)) {
           found.add(id);
         }

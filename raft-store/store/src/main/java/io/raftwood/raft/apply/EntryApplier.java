@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 
 /**
  * The deterministic kernel of a group: turns committed entries into changes of a batch. Equal
@@ -317,7 +316,7 @@ public final class EntryApplier {
       OverlayBatch overlay = new OverlayBatch(batch);
       Position here = new Position(start.index(), start.term(), revision, start.clockMillis());
       Round trial = new Round(overlay, here, budget);
-      BooleanSupplier usedByOthers = budget.usedByOthers();
+      boolean alone = budget.isWhole() && budget.isLeft();
       long reported = changes.mark();
       commands += parts.size();
       List<Bytes> results = new ArrayList<>(parts.size());
@@ -325,7 +324,7 @@ public final class EntryApplier {
         Bytes result = trial.applyOne(part);
         if (fails(part, result)) {
           changes.dropBehind(reported);
-          if (isCrowded(part, result) && usedByOthers.getAsBoolean()) {
+          if (!alone && isCrowded(part, result)) {
             // Other commands have used the budget, so the router sends all of them again.
             return BundleCodec.results(Collections.nCopies(parts.size(), result));
           }

@@ -26,7 +26,6 @@ import io.raftwood.storage.StorageBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * One transaction being applied. It works on changes of its own, which reach the entry's batch only
@@ -143,7 +142,6 @@ final class TransactionRun {
 
   private TransactionResult execute(Transaction transaction, int unmet, int bytesMax) {
     boolean alone = budget.isWhole() && budget.isLeft();
-    BooleanSupplier usedByOthers = budget.usedByOthers();
     List<Step> steps = unmet == 0 ? transaction.then() : transaction.otherwise();
     List<Bytes> results = new ArrayList<>(steps.size());
     int most = Math.min(bytesMax, transaction.resultsBytesMax());
@@ -155,7 +153,7 @@ final class TransactionRun {
       MemoryMeter.reset(memory);
       MemoryMeter.useValue(result.length());
       if (step.writes() && machine(step.family()).isRefusal(step.payload(), result)) {
-        return isCrowded(transaction, step, result) && usedByOthers.getAsBoolean()
+        return !alone && isCrowded(transaction, step, result)
             ? new TransactionResult.Crowded()
             : new TransactionResult.Refused(unmet, results.size() + 1, result);
       }

@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.WorkAccount;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /**
  * The budget that the commands of one log entry share for writing data that they do not carry: a
@@ -17,6 +16,9 @@ public final class EntryBudget {
 
   /** Less than the smallest ring of events, which has to hold them until a node has read them. */
   private static final long MESSAGE_BYTES_MAX = 12L << 20;
+
+  /** A row's charge besides its bytes, which keeps range deletions to about 10,000 rows. */
+  private static final int RANGE_ROW_BYTES = 3 << 10;
 
   private static final int REMOVED_ROWS_MAX = 10_000;
   private static final long REMOVED_BYTES_MAX = 8 << 20;
@@ -57,6 +59,11 @@ public final class EntryBudget {
   public void take(long bytes) {
     left -= suspended ? 0 : bytes;
     ignored += bytes;
+  }
+
+  /** Notes that a range deletion has read a row of {@code bytes}, whether it removes it or not. */
+  public void takeRangeRow(long bytes) {
+    take(RANGE_ROW_BYTES + bytes);
   }
 
   /** Ignores {@link #take} during a transaction that has a memory limit of its own. */
@@ -163,16 +170,6 @@ public final class EntryBudget {
   /** Whether nothing was written yet. */
   public boolean isWhole() {
     return left == BYTES_MAX;
-  }
-
-  /**
-   * Marks the start of commands that take effect all or none. If one of them is then crowded, the
-   * result says whether earlier commands had used of what ran out, so that a resend may succeed.
-   */
-  public BooleanSupplier usedByOthers() {
-    boolean written = !isWhole() || !isLeft();
-    boolean removed = removedRowsLeft < REMOVED_ROWS_MAX || removedBytesLeft < REMOVED_BYTES_MAX;
-    return () -> isLeft() ? removed : written;
   }
 
   /** Whether a command may write; the last one may take more than there is. */
