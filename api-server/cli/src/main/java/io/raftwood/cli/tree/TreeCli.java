@@ -13,6 +13,7 @@ import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.LimitOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
+import io.raftwood.client.transport.Retry;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -238,10 +239,12 @@ public final class TreeCli extends EntryCommands {
     TreeSession session = session(options);
     long deleted = 0;
     for (boolean more = true; more; ) {
+      // A hedged copy would go on deleting keys that nobody counts.
       ApiRequest request =
           ApiRequest.write("/dt/delrange", TreeTarget.tree(name), WriteOptions.randomKey())
               .withField(TREE_ID, name)
-              .withField("all", Boolean.toString(all));
+              .withField("all", Boolean.toString(all))
+              .withRetry(Retry.SEQUENTIAL);
       JSONObject part =
           deletePart(session, range.after(range.from(options), request, options), deleted);
       deleted += part.getLongValue("data");
