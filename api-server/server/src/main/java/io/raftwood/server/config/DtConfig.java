@@ -12,7 +12,7 @@ public record DtConfig(SettingValues values) {
           "dt.autocreate",
           SettingTypes.flag(),
           "false",
-          "Whether insert, load, and setcas without old_value create a tree that does not exist.");
+          "Whether insert, put, load, and setcas without old_value create a tree that does not exist.");
 
   public boolean autocreate() {
     return values.get(AUTOCREATE);

@@ -137,7 +137,7 @@ class RemovalAuditTest {
   @Test
   void aRangeDeletionHasOneLineWithoutItsKeys() throws IOException {
     serveAt(FeatureLevel.NEWEST);
-    String line = "action=dt/delrange database=3 tree=t outcome=";
+    String line = "action=dt/delrange database=3 tree=t range=part outcome=";
     create("shop+3");
     String entries = IntStream.range(0, 2500).mapToObj("k%d\tv\n"::formatted).collect(joining());
     post("shop+3", "/dt/load?tree_id=t", entries);

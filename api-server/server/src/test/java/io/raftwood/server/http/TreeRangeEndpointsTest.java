@@ -216,12 +216,46 @@ class TreeRangeEndpointsTest {
       }
       assertThat(error("load?tree_id=t&" + name + "=1", "a\tb\n")).startsWith(refusal);
     }
-    assertThat(error("put", "tree_id=t&key=k0000&old_value=x&value=w"))
-        .isEqualTo("misspelled-guard:old_value");
     assertThat(error("range", "tree_id=t&count=true"))
         .isEqualTo("misspelled-guard:count, use limit or dt/count");
     assertThat(error("count", "tree_id=t&reverse=true")).isEqualTo("misspelled-guard:reverse");
     client.succeeds("range", "tree_id=t", "[[\"k0000\",\"v\"]],\"more\":false");
+  }
+
+  @Test
+  void aWriteThatComparesNothingRefusesEveryGuard() throws IOException {
+    serveReplica();
+    load(1);
+    String form = "tree_id=t&key=new&value=w";
+    for (String name : List.of("old_value", "oldValue", "version", "if-match", "etag")) {
+      String refusal = "misspelled-guard:" + name + ", use ";
+      for (String call : List.of("insert", "put", "create", "drop", "delrange")) {
+        assertThat(error(call, form + "&" + name + "=")).as(call).startsWith(refusal);
+        assertThat(error(call + "?" + name + "=x", form)).as(call).startsWith(refusal);
+      }
+      assertThat(error("load?tree_id=t&" + name + "=x", "a\tb\n")).startsWith(refusal);
+      String line = "{'call':'dt/drop','tree_id':'t','" + name + "':'x'}";
+      assertThat(lines("/batch", line).text()).contains(refusal);
+      assertThat(lines("/txn", line).header("Error")).contains(refusal);
+    }
+    assertThat(count()).isOne();
+  }
+
+  @Test
+  void theQueryStringOfANewCallMayOnlyRepeatItsDatabase() throws IOException {
+    serveReplica();
+    assertThat(error("count?prefix=x", "tree_id=t")).isEqualTo("misspelled-guard:prefix");
+    String database = "?db=" + (base.isEmpty() ? 0 : 3);
+    call("put" + database, "key=k&value=v");
+    assertThat(call("count" + database, "").getIntValue("data")).isOne();
+  }
+
+  @Test
+  void aDeletionTakesTheLongestIdempotencyKey() throws IOException {
+    serveReplica();
+    load(1);
+    String key = "Idempotency-Key: " + "k".repeat(128);
+    assertThat(call("delrange", "all=true", key).getIntValue("data")).isOne();
   }
 
   @Test

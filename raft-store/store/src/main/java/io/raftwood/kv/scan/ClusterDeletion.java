@@ -1,7 +1,6 @@
 package io.raftwood.kv.scan;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
@@ -11,9 +10,6 @@ import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.raft.failure.OutcomeUnknownException;
-import io.raftwood.raft.failure.ReplicationException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,22 +17,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Deletes a range of names in all groups, in rounds of one short command for each, for two seconds
- * or half its time. Its position is a name, before which no group has anything left, so it stays
- * valid across splits. Nothing blocks.
+ * Deletes a range of names in all groups, in rounds of one short command for each, by the rules of
+ * {@link DeletionSteps}. Its position is a name, before which no group has anything left, so it
+ * stays valid across splits. Nothing blocks.
  */
 public final class ClusterDeletion {
   /** The groups share the records of a round, but smaller commands would be mostly overhead. */
   private static final int SHARE_MIN = 64;
 
-  /** Far below the timeouts of clients, whatever the node's own is. */
-  private static final long PAUSE_NANOS = 2_000_000_000;
-
   private final KvGroups groups;
   private final Bytes table;
   private final NameRange names;
   private final ObjLongConsumer<String> removals;
-  private final Deadline pause;
+  private final DeletionSteps rules;
   private List<Part> parts = List.of();
   private Optional<Bytes> position;
   private long deleted;
@@ -58,8 +51,7 @@ public final class ClusterDeletion {
     this.table = table;
     this.names = names;
     this.removals = removals;
-    this.pause =
-        Deadline.after(Duration.ofNanos(Math.min(PAUSE_NANOS, deadline.remainingNanos() / 2)));
+    this.rules = new DeletionSteps(deadline);
     this.position = Optional.of(names.from());
   }
 
@@ -79,16 +71,8 @@ public final class ClusterDeletion {
     ClusterDeletion deletion =
         new ClusterDeletion(groups, table, names, removals, options.deadline());
     CompletableFuture<Void> run = groups.replanning(options, deletion::plan);
-    return run.exceptionallyCompose(failure ->
-            deletion.deleted > 0 && isCertain(failure)
-                ? CompletableFuture.completedFuture(null)
-                : run)
+    return DeletionSteps.keepingProgress(run, () -> deletion.deleted)
         .thenApply(_ -> new Progress(deletion.deleted, deletion.position));
-  }
-
-  private static boolean isCertain(Throwable failure) {
-    Throwable cause = Futures.cause(failure);
-    return cause instanceof ReplicationException && !(cause instanceof OutcomeUnknownException);
   }
 
   private CompletableFuture<Void> plan(RequestOptions options) {
@@ -115,12 +99,12 @@ public final class ClusterDeletion {
               parts.stream().flatMap(part -> part.next.stream()).min(Comparator.naturalOrder());
           // No other failure may hide an unknown outcome.
           steps.stream()
-              .filter(step -> step.isCompletedExceptionally() && !isCertain(step.exceptionNow()))
+              .filter(CompletableFuture::isCompletedExceptionally)
+              .filter(step -> !DeletionSteps.isRefusal(step.exceptionNow()))
               .forEach(CompletableFuture::join);
           steps.forEach(CompletableFuture::join);
-          // A retry goes at least as far as the attempt before it, or its count would be short.
           boolean replays = parts.stream().anyMatch(part -> part.replayed && part.next.isPresent());
-          return position.isPresent() && !(replays ? options.deadline() : pause).passed();
+          return position.isPresent() && rules.hasTime(replays);
         });
   }
 
@@ -141,9 +125,9 @@ public final class ClusterDeletion {
       Bytes from = next.orElseThrow();
       KvCommand command =
           new KvCommand.DeleteRange(table, new NameRange(from, names.to()), limit, false);
-      Optional<Bytes> key = ClientKey.of(options.idempotencyKey()).map(whole -> keyOf(whole, from));
+      Bytes step = Bytes.utf8(group + " " + steps + " ").concat(from);
       return groups
-          .execute(group, command, options.withKey(key))
+          .execute(group, command, DeletionSteps.keyed(options, step))
           .thenAccept(done -> {
             // Else it was crowded, and the next round repeats it.
             if (done.value() instanceof KvResult.Removed removed) {
@@ -156,15 +140,6 @@ public final class ClusterDeletion {
               }
             }
           });
-    }
-
-    /** A retry gets the results of the steps that were taken, and spares records written since. */
-    private Bytes keyOf(ClientKey whole, Bytes from) {
-      Bytes step = Bytes.utf8(group + " " + steps);
-      return whole
-          .ofPart(
-              name -> ClientKey.digest(List.of(name, whole.user(), whole.request(), step, from)))
-          .encode();
     }
 
     int drainCount() {

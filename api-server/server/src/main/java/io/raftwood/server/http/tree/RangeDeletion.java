@@ -1,11 +1,10 @@
 package io.raftwood.server.http.tree;
 
-import io.raftwood.concurrent.Futures;
-import io.raftwood.raft.Deadline;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.scan.DeletionSteps;
+import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.failure.OutcomeUnknownException;
-import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
@@ -16,26 +15,28 @@ import io.raftwood.tree.model.TreeBounds;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeResult;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
  * One {@code dt/delrange} in flight. It repeats a short command, so that other clients' commands
- * come in between, until the range is empty or its time is over. Runs on I/O threads.
- *
- * @param options those of the next command
- * @param end no further command is sent after it
- * @param appliedAt takes a command's log index, for the audit log
+ * come in between, by the rules of {@link DeletionSteps}. Confined to one thread at a time.
  */
-record RangeDeletion(
-    TreeStore store,
-    TreeCommand.DelRange command,
-    Supplier<RequestOptions> options,
-    Deadline end,
-    LongConsumer appliedAt) {
+final class RangeDeletion {
+  private final TreeStore store;
+  private final TreeCommand.DelRange command;
+  private final LongConsumer appliedAt;
+  private int steps;
+  private int deleted;
+  private boolean more;
+  private Replicated<TreeResult> last;
+
+  private RangeDeletion(TreeStore store, TreeCommand.DelRange command, LongConsumer appliedAt) {
+    this.store = store;
+    this.command = command;
+    this.appliedAt = appliedAt;
+  }
 
   /** Executes {@code call} and responds. A line of a batch or transaction is one command. */
   static void serve(TreeRequests requests, ApiExchange call) {
@@ -44,18 +45,13 @@ record RangeDeletion(
     TreeCommand.DelRange command =
         new TreeCommand.DelRange(
             TreeRequests.tree(form), bounds(form), TreeLimits.DELETE_ENTRIES_MAX, call.isAtomic());
-    boolean isLine = call.bundle().isPresent();
-    Supplier<RequestOptions> options =
-        isLine
-            ? () -> TreeRequests.write(call, call.executor(), IdempotencyKey.of(call))
-            : new CommandSeries(call, call.executor())::next;
-    // The other half of the time is for the last command, whose outcome must not be left unknown.
-    Duration time = Duration.ofNanos(isLine ? 0 : call.deadline().remainingNanos() / 2);
-    LongConsumer appliedAt = requests.audit(call, command.tree());
-    call.respondWhen(
-        new RangeDeletion(requests.store(), command, options, Deadline.after(time), appliedAt)
-            .next(0),
-        reply -> reply);
+    RequestOptions options = TreeRequests.write(call, call.executor(), IdempotencyKey.of(call));
+    LongConsumer appliedAt =
+        requests.audit(call, command.tree(), form.flag("all") ? " range=all" : " range=part");
+    RangeDeletion deletion = new RangeDeletion(requests.store(), command, appliedAt);
+    CompletableFuture<?> done =
+        call.bundle().isPresent() ? deletion.step(options) : deletion.repeat(options);
+    call.respondWhen(done, _ -> deletion.reply());
   }
 
   /** An empty bound is refused: it is more likely an unset variable than meant to be open. */
@@ -75,36 +71,37 @@ record RangeDeletion(
     return TreeRequests.bounds(form, false);
   }
 
-  private CompletableFuture<Reply> next(int deleted) {
+  private CompletableFuture<Void> repeat(RequestOptions options) {
+    DeletionSteps rules = new DeletionSteps(options.deadline());
+    CompletableFuture<Void> run =
+        StepLoop.run(() ->
+            step(DeletionSteps.keyed(options, Bytes.utf8(Integer.toString(steps++))))
+                .thenApply(replayed -> more && rules.hasTime(replayed)));
+    return DeletionSteps.keepingProgress(run, () -> deleted);
+  }
+
+  /** Returns whether the result is the stored one of an earlier attempt. */
+  private CompletableFuture<Boolean> step(RequestOptions options) {
     return store
-        .execute(command, options.get())
-        .handle(
-            (done, failure) -> failure == null ? after(done, deleted) : failed(failure, deleted))
-        .thenCompose(reply -> reply);
+        .execute(command, options)
+        .thenApply(done -> {
+          last = done;
+          if (!(done.value() instanceof TreeResult.RangeDeleted step)) {
+            more = false;
+            return false;
+          }
+          appliedAt.accept(step.index());
+          deleted += step.deleted();
+          more = step.more();
+          return step.index() < done.appliedIndex();
+        });
   }
 
-  private CompletableFuture<Reply> after(Replicated<TreeResult> done, int before) {
-    if (done.value() instanceof TreeResult.RangeDeleted(int deleted, boolean more, long index)) {
-      appliedAt.accept(index);
-      return more && !end.passed() ? next(before + deleted) : ended(before + deleted, more);
-    }
-    // If the tree was dropped meanwhile, nothing is left of the range.
-    return before > 0
-        ? ended(before, false)
-        : CompletableFuture.completedFuture(TreeRequests.reply(done));
-  }
-
-  /** Once entries are gone, a refusal must not claim that nothing was done. */
-  private static CompletableFuture<Reply> failed(Throwable failure, int deleted) {
-    Throwable cause = Futures.cause(failure);
-    boolean refused =
-        cause instanceof ReplicationException && !(cause instanceof OutcomeUnknownException);
-    return refused && deleted > 0 ? ended(deleted, true) : CompletableFuture.failedFuture(failure);
-  }
-
-  private static CompletableFuture<Reply> ended(int deleted, boolean more) {
-    return CompletableFuture.completedFuture(
-        TreeRequests.reply(
-            new Replicated<>(new TreeResult.RangeDeleted(deleted, more, 0), -1, false)));
+  /** If the tree was dropped after a step, nothing is left of the range. */
+  private Reply reply() {
+    return TreeRequests.reply(
+        deleted == 0
+            ? last
+            : new Replicated<>(new TreeResult.RangeDeleted(deleted, more, 0), -1, false));
   }
 }

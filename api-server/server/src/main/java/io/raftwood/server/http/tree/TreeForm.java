@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A form: {@code name=value} pairs separated by {@code &}, both percent-encoded UTF-8 with {@code
@@ -49,7 +50,6 @@ final class TreeForm {
   private static final Map<String, String> NOT_FOR_WRITES =
       Map.of(
           "ver", "use old_value",
-          "rev", "use old_value",
           "ttl", "trees have no expiry",
           "expires-in", "trees have no expiry");
 
@@ -61,7 +61,7 @@ final class TreeForm {
 
   private final Set<String> repeated = new HashSet<>();
 
-  /** Names that are not read: unknown ones, and those in a write's query string. */
+  /** Names that are not read: unknown ones, and those in the query string. */
   private final List<String> ignored = new ArrayList<>();
 
   private TreeForm(String text) {
@@ -94,6 +94,7 @@ final class TreeForm {
     Optional.ofNullable(form.values.get("tree_id"))
         .flatMap(Supplier::get)
         .ifPresent(tree -> call.uses(Subject.Kind.TREE, tree));
+    form.ignored.addAll(call.query().names());
     return form;
   }
 
@@ -102,16 +103,45 @@ final class TreeForm {
     return new TreeForm(text);
   }
 
-  /** The form in the body of {@code call}, which writes. */
+  /** The form in the body of {@code call}, which writes whatever the tree holds. */
   static TreeForm ofWrite(ApiExchange call) {
-    TreeForm form = of(call);
-    form.ignored.addAll(call.query().names());
-    Guard.REVISION.refuseMisspelled(form.ignored);
-    form.refuseRecordOptions();
-    if (call.header(IdempotencyKey.HEADER).isEmpty()) {
-      Guard.IDEMPOTENCY_KEY.refuseMisspelled(form.ignored);
+    return ofComparison(call).unconditional();
+  }
+
+  /** The form in the body of {@code call}, which writes, and reads {@link #oldValue}. */
+  static TreeForm ofComparison(ApiExchange call) {
+    return of(call).writing(call);
+  }
+
+  /** The form in the query string of {@code call}, whose body has entries. */
+  static TreeForm ofLoad(ApiExchange call) {
+    return of(call.query().toString()).writing(call).unconditional();
+  }
+
+  private TreeForm writing(ApiExchange call) {
+    Guard.REVISION.refuseMisspelled(ignored);
+    for (String name : ignored) {
+      if (NOT_FOR_WRITES.containsKey(name)) {
+        throw unread(name + ", " + NOT_FOR_WRITES.get(name));
+      }
     }
-    return form;
+    if (call.header(IdempotencyKey.HEADER).isEmpty()) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(ignored);
+    }
+    return this;
+  }
+
+  private TreeForm unconditional() {
+    for (String name : names()) {
+      if (Guard.OLD_VALUE.isMeantBy(name)) {
+        throw unread(name + ", use dt/setcas, or a condition of /txn");
+      }
+    }
+    return this;
+  }
+
+  private List<String> names() {
+    return Stream.concat(ignored.stream(), values.keySet().stream().sorted()).toList();
   }
 
   private void add(String text, int start, int end) {
@@ -136,15 +166,6 @@ final class TreeForm {
     }
   }
 
-  /** Refuses a write that asks for a version or an expiry. */
-  void refuseRecordOptions() {
-    for (String name : ignored) {
-      if (NOT_FOR_WRITES.containsKey(name)) {
-        throw unread(name + ", " + NOT_FOR_WRITES.get(name));
-      }
-    }
-  }
-
   /** Refuses {@code name}, which no call reads, in favour of {@code meant}. */
   void refuse(String name, String meant) {
     if (ignored.contains(name)) {
@@ -156,9 +177,9 @@ final class TreeForm {
   void refuseAllBut(String... read) {
     Set<String> others = new TreeSet<>(values.keySet());
     others.removeAll(Set.of(read));
-    others.removeAll(DatabaseParameter.NAMES);
     others.remove("consistency");
     others.addAll(ignored);
+    others.removeAll(DatabaseParameter.NAMES);
     if (!others.isEmpty()) {
       String name = others.iterator().next();
       throw unread(PLAIN_NAME.matcher(name).matches() ? name : "one of its parameters");

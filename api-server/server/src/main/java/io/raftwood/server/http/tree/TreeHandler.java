@@ -36,7 +36,7 @@ public final class TreeHandler {
   }
 
   private void delete(ApiExchange call) {
-    TreeForm form = TreeForm.ofWrite(call);
+    TreeForm form = TreeForm.ofComparison(call);
     requests.write(
         call,
         new TreeCommand.Delete(
@@ -44,7 +44,7 @@ public final class TreeHandler {
   }
 
   private void setCas(ApiExchange call) {
-    TreeForm form = TreeForm.ofWrite(call);
+    TreeForm form = TreeForm.ofComparison(call);
     requests.write(
         call,
         new TreeCommand.SetCas(

@@ -9,8 +9,6 @@ import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Guard;
-import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -38,15 +36,10 @@ public final class TreeLoadHandler {
   }
 
   private void load(ApiExchange call) {
-    TreeForm form = TreeForm.of(call.query().toString());
-    form.refuseRecordOptions();
-    TreeId tree = TreeRequests.tree(form);
+    TreeId tree = TreeRequests.tree(TreeForm.ofLoad(call));
     call.uses(Subject.Kind.TREE, tree.name());
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
-    }
-    if (call.header(IdempotencyKey.HEADER).isEmpty()) {
-      Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
     }
     CommandSeries series = new CommandSeries(call, requests.longReads().executor());
     Bytes body = call.body();

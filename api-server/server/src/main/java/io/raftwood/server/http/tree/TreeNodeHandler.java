@@ -68,7 +68,7 @@ public final class TreeNodeHandler {
   }
 
   private void casMetaProp(ApiExchange call) {
-    TreeForm form = TreeForm.ofWrite(call);
+    TreeForm form = TreeForm.ofComparison(call);
     Optional<NodeId> node = TreeRequests.node(form);
     Bytes name = propertyName(form);
     if (TreeLimits.isSystemProperty(name)) {

@@ -210,7 +210,7 @@ public final class TreeRequests {
 
   /** Like {@link #write} for a drop, which has a line in the audit log. */
   void drop(ApiExchange call, TreeId tree) {
-    LongConsumer appliedAt = audit(call, tree);
+    LongConsumer appliedAt = audit(call, tree, "");
     RequestOptions options = write(call, call.executor(), IdempotencyKey.of(call));
     // A transaction does not tell its lines whether it has a key.
     boolean mayBeRetry = options.idempotencyKey().isPresent() || call.bundle().isPresent();
@@ -226,13 +226,15 @@ public final class TreeRequests {
   }
 
   /**
-   * Gives a removal in {@code tree} its line in the audit log; returns what takes its log index.
+   * Gives a removal in {@code tree} its line in the audit log, with further {@code details};
+   * returns what takes its log index.
    */
-  LongConsumer audit(ApiExchange call, TreeId tree) {
+  LongConsumer audit(ApiExchange call, TreeId tree, String details) {
     int database = call.database();
     AuditedRemoval removal =
         call.audit(
-            call.operation(), " database=" + database + AuditEvent.field("tree", tree.name()));
+            call.operation(),
+            " database=" + database + AuditEvent.field("tree", tree.name()) + details);
     return index ->
         groups
             .groupOf(rule -> rule.placement(tree.slot(database)))
