@@ -21,7 +21,8 @@ package io.raftwood.it;
  *   <li>Operations: {@code upgrade-nodes}, {@code growth-records}, {@code growth-by} (grow or
  *       table), {@code limits}, {@code limits-nodes}, {@code limits-connections}, {@code
  *       split-mib}, {@code split-nodes}, {@code split-free-percents} (of the group, with commas).
- *   <li>Flushes: {@code flush-keys}, {@code flush-databases}, {@code flush-interval} of storage; the {@code deleted-records} of a table.
+ *   <li>Flushes: {@code flush-keys}, {@code flush-databases}, {@code flush-interval} of storage;
+ *       the {@code deleted-records} of a table.
  *   <li>Applications: {@code jobs}, {@code job-libraries}, {@code job-workers}, {@code job-rate},
  *       {@code rolling-restarts}, {@code deleted-orders}, the jobs in a {@code backlog}, {@code
  *       backlog-scenarios}, the large {@code redis-clients}, the {@code plain-keys} beside growing

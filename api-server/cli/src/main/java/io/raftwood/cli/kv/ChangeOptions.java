@@ -21,7 +21,8 @@ class ChangeOptions extends WriteOptions {
       names = "--if-revision",
       paramLabel = "N",
       description =
-          "Only if the record has revision N, which never repeats; 0 = only if it does not exist. Reads show it with -o table or -o json. Not with hustdb.strict.")
+          "Only if the record has revision N, which never repeats; 0 = only if it does not exist."
+              + " Reads show it with -o table or -o json. Not with hustdb.strict.")
   private Optional<Long> revision = Optional.empty();
 
   /**

@@ -159,6 +159,13 @@ class RowBudgetsTest {
           group.query(
               new KvQuery.RangeByRank(Bytes.utf8("z"), Long.parseLong(words[1]), 10, true, true));
       case "/delrange" -> group.apply(new KvCommand.DeleteRange(name, NameRange.ALL, 1000, false));
+      case "/insert", "/seek", "/dt/put", "/dt/delrange", "/dt/count" -> sendToTree(words[0], name);
+      default -> assertThat(group.call(words)).as(request).isNotInstanceOf(RedisReply.Error.class);
+    }
+  }
+
+  private void sendToTree(String route, Bytes name) {
+    switch (route) {
       case "/insert" -> {
         TreeCommand insert = new TreeCommand.Insert(TREE, name, VALUE, Optional.of(Fanout.DEFAULT));
         assertThat(apply(insert)).isInstanceOf(TreeResult.Inserted.class);
@@ -168,7 +175,7 @@ class RowBudgetsTest {
           apply(new TreeCommand.DelRange(TREE, TreeBounds.ALL.within(name, false), 1000, false));
       case "/dt/count" -> ask(new TreeQuery.Count(TREE, TreeBounds.ALL.within(name, false), 1000));
       case "/seek" -> ask(new TreeQuery.Seek(TREE, name));
-      default -> assertThat(group.call(words)).as(request).isNotInstanceOf(RedisReply.Error.class);
+      default -> throw new IllegalArgumentException(route);
     }
   }
 
