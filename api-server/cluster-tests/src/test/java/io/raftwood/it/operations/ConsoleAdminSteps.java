@@ -60,7 +60,7 @@ interface ConsoleAdminSteps {
   @Order(10)
   default void aLimitIsSetAndLifted() {
     open("Nodes");
-    browser.awaitText("Redis databases");
+    browser.awaitText("Databases");
     browser.type("[name=limit]", "64");
     browser.press("Set limit");
     assertThat(browser.awaitText("Lift the limit of 1")).contains("MiB, noeviction");

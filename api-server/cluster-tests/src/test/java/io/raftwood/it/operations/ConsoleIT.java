@@ -21,7 +21,13 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT extends ConsoleOnCluster
-    implements ConsoleOverviewSteps, ConsoleKeySteps, ConsoleAdminSteps, ConsoleObjectSteps {
+    implements ConsoleOverviewSteps,
+        ConsoleKeySteps,
+        ConsoleAdminSteps,
+        ConsoleObjectSteps,
+        ConsoleSaveSteps,
+        ConsoleTableSteps,
+        ConsoleShellSteps {
   @Test
   @Order(17)
   void aReaderSeesEverythingAndChangesNothing() throws Exception {

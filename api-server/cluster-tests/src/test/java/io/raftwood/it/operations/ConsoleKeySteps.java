@@ -89,7 +89,6 @@ interface ConsoleKeySteps {
     open("Keys");
     browser.press("New key");
     browser.type("[name=key]", "fresh:one");
-    browser.press("Continue");
     browser.type("textarea", "new");
     save();
     browser.await("document.querySelector('.tree [aria-current]').textContent === 'one'");

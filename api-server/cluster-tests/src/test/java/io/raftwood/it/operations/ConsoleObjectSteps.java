@@ -162,7 +162,6 @@ interface ConsoleObjectSteps {
     browser.press("New key");
     browser.type("[name=key]", "orders");
     browser.type("[name=made]", "stream");
-    browser.press("Continue");
     browser.type("[name=element]", "item");
     browser.type("textarea", "pear");
     save();

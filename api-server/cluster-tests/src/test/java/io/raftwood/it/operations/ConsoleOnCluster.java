@@ -3,14 +3,18 @@ package io.raftwood.it.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bench.client.HttpReply;
+import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.Await;
+import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
 import io.raftwood.server.http.Browser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -64,10 +68,19 @@ abstract class ConsoleOnCluster {
     browser.awaitText(reply);
   }
 
-  static void openKey(String query) {
-    browser.open(address() + "/console");
+  /** Opens a screen of a new page, with changes allowed and all of them confirmed. */
+  static void visit(String screen) {
+    visit(HERE, screen);
+  }
+
+  static void visit(int node, String screen) {
+    browser.open("http://127.0.0.1:" + cluster.node(node).httpPort() + "/console#/" + screen);
     browser.press("Allow changes");
-    browser.run("window.confirm = () => true; location.hash = '#/keys?" + query + "'");
+    browser.run("window.confirm = () => true");
+  }
+
+  static void openKey(String query) {
+    visit("keys?" + query);
   }
 
   static String textOfKey(String query) {
@@ -98,9 +111,7 @@ abstract class ConsoleOnCluster {
   }
 
   static void open(String screen) {
-    browser.open(address() + "/console");
-    browser.press("Allow changes");
-    browser.run("window.confirm = () => true");
+    visit("");
     browser.press(screen);
   }
 
@@ -121,16 +132,32 @@ abstract class ConsoleOnCluster {
   }
 
   static void batch(int count, IntFunction<String> fields) throws IOException {
+    batch(0, count, fields);
+  }
+
+  static void batch(int db, int count, IntFunction<String> fields) throws IOException {
     String lines =
         IntStream.range(0, count)
             .mapToObj(i -> "{" + fields.apply(i).replace('\'', '"') + "}")
             .collect(Collectors.joining("\n"));
-    assertThat(post("/batch", lines).lines().distinct())
+    assertThat(post("/db/" + db + "/batch", lines).lines().distinct())
         .allMatch(line -> line.startsWith("{\"status\":200") && !line.contains("\"fail\""));
   }
 
   static String post(String target, String body) throws IOException {
-    HttpReply reply = new PlainHttp(cluster).ask(HERE, "POST", target, "", body);
+    String type =
+        target.matches(".*/dt/\\w+")
+            ? "application/x-www-form-urlencoded"
+            : "application/octet-stream";
+    HttpReply reply;
+    try (HustdbClient client = cluster.client(HERE, Cluster.CHECK_TIMEOUT)) {
+      reply =
+          client.request(
+              "POST",
+              target,
+              List.of(new HttpReply.Header("Content-Type", type)),
+              body.getBytes(StandardCharsets.UTF_8));
+    }
     assertThat(reply.status()).as("%s: %s", target, reply.header("Error")).isEqualTo(200);
     return reply.text();
   }

@@ -25,7 +25,7 @@ interface ConsoleOverviewSteps {
   @Order(1)
   default void theFirstPageIsSmallAndSaysThatTheClusterIsHealthy() {
     browser.open(address() + "/console");
-    browser.awaitText("Healthy: tolerates the loss of 1 node");
+    browser.awaitText("Healthy: tolerates the loss of 1 node. Leader: n1");
     browser.await(legend("Data size") + ".match(/^n1 \\d.*n2 \\d.*n3 \\d/)");
     browser.awaitText("\tleader");
     String loaded = "performance.getEntries().filter(e => 'transferSize' in e)";

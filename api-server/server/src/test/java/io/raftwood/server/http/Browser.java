@@ -36,6 +36,9 @@ public final class Browser implements AutoCloseable {
   private static final Pattern LISTENING = Pattern.compile("DevTools listening on ws://([^/]+)/");
   private static final long RESPONSE_SECONDS = 120;
 
+  /** Set it lower while you write a test, so that a wrong step fails soon. */
+  private static final int AWAIT_SECONDS = Integer.getInteger("raftwood.it.browser-seconds", 100);
+
   private final Process process;
   private final HttpClient client = HttpClient.newHttpClient();
   private final Map<Integer, CompletableFuture<JSONObject>> asked = new ConcurrentHashMap<>();
@@ -130,6 +133,18 @@ public final class Browser implements AutoCloseable {
         Map.of("width", pixels, "height", 0, "deviceScaleFactor", 0, "mobile", false));
   }
 
+  /** From now on any certificate will do, since Chromium knows no authority of a test. */
+  public void acceptCertificates() {
+    ask("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
+  }
+
+  /**
+   * Call it before a test of Back: from a full history Chromium drops the steps of scripts first.
+   */
+  public void forgetHistory() {
+    ask("Page.resetNavigationHistory", Map.of());
+  }
+
   /** Runs a statement in the page. */
   public void run(String script) {
     evaluate(script + "; true");
@@ -139,15 +154,14 @@ public final class Browser implements AutoCloseable {
   public String await(String expression) {
     return evaluate(
         "new Promise((found, failed) => {"
-            + "const end = Date.now() + 100000;"
+            + "const end = Date.now() + %d;".formatted(1000 * AWAIT_SECONDS)
             + "const look = () => {"
             + "let value; try { value = ("
             + expression
             + "); } catch {}"
             + "if (value) found(String(value));"
-            + "else if (Date.now() > end) failed(new Error(document.readyState + ' '"
-            + "+ performance.getEntriesByType('resource').map(r => r.name + ' ' + r.duration)"
-            + "+ document.body.innerText));"
+            + "else if (Date.now() > end) failed(new Error(document.body.innerText + ' ' + document.readyState"
+            + "+ ' ' + performance.getEntriesByType('resource').map(r => r.name + ' ' + r.duration)));"
             + "else setTimeout(look, 20); };"
             + "look(); })");
   }
@@ -158,6 +172,17 @@ public final class Browser implements AutoCloseable {
         "[...document.querySelectorAll('button, a, summary, label')]"
             + ".find(e => e.textContent.trim() === %s).click() ?? true"
                 .formatted(JSON.toJSONString(label)));
+  }
+
+  /** Presses a button that loads another page, and waits until the present one is gone. */
+  public void pressAndLoad(String label) {
+    run("window.former = true");
+    press(label);
+    try {
+      await("!window.former");
+    } catch (AssertionError gone) {
+      // A script that waits in a page fails when that page ends.
+    }
   }
 
   /** Replaces the text of a field, as soon as it is there. */

@@ -8,14 +8,17 @@ import io.raftwood.cluster.command.UsersCommand;
 import io.raftwood.cluster.command.UsersCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +38,25 @@ class ConsoleInBrowserIT {
   private static final Bytes KEY = Bytes.utf8("user:1");
   private static final String SCRIPT = "<img src=x onerror=\"document.title='run'\"><b>bold</b>";
 
+  private final OneReplica replica = newest();
   private TestServer server;
+
+  /** Over {@link #replica}, because a conditional write is a transaction. */
+  private TestServer writable;
+
   private Browser browser;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException, InterruptedException {
     browser = Browser.start(directory);
     server = new TestServer(TestServer.settings());
+    writable = new TestServer(TestServer.settings(), replica::in);
+  }
+
+  private static OneReplica newest() {
+    OneReplica made = new OneReplica();
+    made.raise(FeatureLevel.NEWEST);
+    return made;
   }
 
   @AfterAll
@@ -49,11 +64,22 @@ class ConsoleInBrowserIT {
     if (browser != null) {
       browser.close();
       server.close();
+      writable.close();
     }
   }
 
   private void open(String screen) {
-    browser.open("http://127.0.0.1:" + server.port() + "/console#/" + screen);
+    open(server, screen);
+  }
+
+  private void open(TestServer node, String screen) {
+    browser.open("http://127.0.0.1:" + node.port() + "/console#/" + screen);
+  }
+
+  /** Stores a key in {@link #writable}, whose listings are those of its own store. */
+  private void listed(String key, String parameters) throws IOException {
+    writable.ask("POST", "/put?key=" + key + parameters);
+    writable.store.record(Bytes.utf8(key), KEY, 1);
   }
 
   private static String button(String label) {
@@ -64,7 +90,7 @@ class ConsoleInBrowserIT {
   void theFirstSentenceSaysWhetherANodeMayFail() {
     open("");
     assertThat(browser.await("document.querySelector('h1.verdict')?.textContent"))
-        .isEqualTo("Degraded: n2 is down; cannot lose another node");
+        .isEqualTo("Degraded: n2 is down; cannot lose another node. Leader: n1");
   }
 
   @ParameterizedTest
@@ -108,9 +134,9 @@ class ConsoleInBrowserIT {
   }
 
   @Test
-  void aValueIsFoundAndChangedUnlessSomebodyElseChangedIt() {
-    server.store.record(KEY, Bytes.utf8("Ada"), 7);
-    open("keys");
+  void aValueIsFoundAndChangedUnlessSomebodyElseChangedIt() throws IOException {
+    listed("user:1", "&val=Ada");
+    open(writable, "keys");
     browser.await("document.querySelector('summary')?.textContent === 'user:'");
     browser.run("document.querySelector('summary').click()");
     browser.press("1");
@@ -120,61 +146,56 @@ class ConsoleInBrowserIT {
     browser.await(button("Save"));
     browser.type("textarea", "Grace");
     browser.press("Save");
-    browser.await("document.querySelector('.detail').textContent.includes('version 8')");
-    assertThat(server.store.value(KEY)).contains(Bytes.utf8("Grace"));
-    server.store.record(KEY, Bytes.utf8("theirs"), 9);
+    browser.await("document.querySelector('.detail').textContent.includes('version 2')");
+    browser.awaitText("Saved");
+    assertThat(writable.ask("GET", "/get?key=user:1").text()).isEqualTo("Grace");
+    writable.ask("POST", "/put?key=user:1&val=theirs");
     browser.type("textarea", "mine");
     browser.press("Save");
     assertThat(browser.await("document.querySelector('[role=alert]')?.textContent"))
         .contains("changed by someone else");
-    assertThat(server.store.value(KEY)).contains(Bytes.utf8("theirs"));
+    assertThat(writable.ask("GET", "/get?key=user:1").text()).isEqualTo("theirs");
   }
 
   @Test
   void saveKeepsALongExpiryAndTakesAnEmptyValue() throws IOException {
-    server.ask("POST", "/put?key=licence&val=old&expires-in=7776000");
-    open("keys?by=");
+    listed("licence", "&val=old&expires-in=7776000");
+    open(writable, "keys?by=");
     browser.await(button("licence"));
     browser.run(
         "{ const box = document.querySelector('#session input'); box.checked || box.click(); }");
     browser.press("licence");
     browser.await(button("Save"));
-    server.store.passTime(5000);
+    replica.passTime(5000);
     browser.type("textarea", "");
     browser.press("Save");
     browser.await("document.querySelector('.detail').textContent.includes('version 2')");
-    assertThat(server.ask("GET", "/get?key=licence").text()).isEmpty();
-    assertThat(server.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("7775995");
+    assertThat(writable.ask("GET", "/get?key=licence").text()).isEmpty();
+    assertThat(writable.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("7775995");
 
     browser.type("input[name=ttl]", "31536000");
     browser.press("Save");
     browser.await("document.querySelector('.detail').textContent.includes('version 3')");
-    assertThat(server.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("31536000");
+    assertThat(writable.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("31536000");
   }
 
   @Test
   void aNewKeyDoesNotReplaceAnObjectOfRedis() throws IOException {
-    OneReplica replica = new OneReplica();
-    replica.raise(FeatureLevel.NEWEST);
     replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("taken"), List.of(KEY)));
-    try (TestServer own = new TestServer(TestServer.settings(), replica::in)) {
-      browser.open("http://127.0.0.1:" + own.port() + "/console#/keys");
-      browser.await("document.querySelector('#session input')");
-      browser.run("document.querySelector('#session input').click()");
-      saveNewKey("taken");
-      assertThat(browser.await("document.querySelector('.detail [role=alert]')?.textContent"))
-          .contains("Redis object, such as a hash, has this name");
-      saveNewKey("free");
-      browser.awaitText("Saved");
-      assertThat(own.ask("GET", "/exist?key=taken").status()).isEqualTo(404);
-      assertThat(own.ask("GET", "/exist?key=free").status()).isEqualTo(200);
-    }
+    open(writable, "keys");
+    browser.press("Allow changes");
+    saveNewKey("taken");
+    assertThat(browser.await("document.querySelector('.detail [role=alert]')?.textContent"))
+        .contains("Redis object, such as a hash, has this name");
+    saveNewKey("free");
+    browser.awaitText("Saved");
+    assertThat(writable.ask("GET", "/exist?key=taken").status()).isEqualTo(404);
+    assertThat(writable.ask("GET", "/exist?key=free").status()).isEqualTo(200);
   }
 
   private void saveNewKey(String name) {
     browser.press("New key");
     browser.type("[name=key]", name);
-    browser.press("Continue");
     browser.press("Save");
   }
 
@@ -253,9 +274,119 @@ class ConsoleInBrowserIT {
       browser.awaitText("cart");
       assertThat(browser.await("document.querySelector('[name=db]').textContent")).isEqualTo("25");
       assertThat(browser.await("document.querySelector('#screens').textContent"))
-          .contains("Watch")
-          .doesNotContain("Tables", "Trees");
+          .contains("Watch", "Tables", "Trees");
+      browser.press("Trees");
+      browser.awaitText("This database has no trees.");
+      assertThat(browser.await("document.querySelector('[name=db]').textContent")).isEqualTo("25");
     }
+  }
+
+  @Test
+  void aPasswordThatStopsWorkingIsAskedForAndTheInputStays() throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+    try (TestServer guarded = new TestServer(TestServer.settings().with(access), replica::in)) {
+      writable.ask("POST", "/put?key=user:2&val=Ada");
+      offered(guarded, "root", Role.values());
+      browser.press("Allow changes");
+      browser.run("location.hash = '#/keys?key=user:2'");
+      browser.type("textarea", "Grace");
+      guarded.user("root", "another", Role.values());
+      browser.press("Save");
+      assertThat(browser.awaitText("no longer accepted")).doesNotContain("user:2");
+      browser.type("[name=password]", "another");
+      browser.press("Log in");
+      browser.awaitText("user:2");
+      browser.press("Save");
+      browser.awaitText("Saved");
+      assertThat(writable.ask("GET", "/get?key=user:2").text()).isEqualTo("Grace");
+    }
+  }
+
+  @Test
+  void aReaderIsShownOnlyCommandsThatItMayRunAndLogsOut(@TempDir Path directory)
+      throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+    try (TestServer guarded = new TestServer(TestServer.settings().with(access))) {
+      guarded.user("root", "secret", Role.values());
+      offered(guarded, "reader", Role.READ);
+      browser.press("Nodes");
+      browser.awaitText("Raft groups");
+      EquivalentCommands commands = new EquivalentCommands(browser, directory);
+      assertThat(commands.labels()).containsExactly("Health");
+      assertThat(commands.line("Health")).startsWith("curl -u 'reader' ");
+      browser.pressAndLoad("Log out");
+      assertThat(browser.awaitText("Log in")).doesNotContain("reader", "Nodes");
+    }
+  }
+
+  @Test
+  void backReturnsToTheKeyBefore() {
+    List.of("one", "two")
+        .forEach(name -> server.store.record(Bytes.utf8("back" + name), Bytes.utf8(name), 1));
+    open("keys?prefix=back");
+    browser.awaitText("backone");
+    browser.forgetHistory();
+    for (String name : List.of("one", "two")) {
+      browser.press("back" + name);
+      browser.await("document.querySelector('textarea').value === '" + name + "'");
+    }
+    browser.run("history.back()");
+    browser.await("document.querySelector('textarea').value === 'one'");
+    browser.run("history.back()");
+    browser.awaitText("Choose a key");
+  }
+
+  @Test
+  void aValueIsChangedOverHttpsAndReadByItsCommand(@TempDir Path directory) throws Exception {
+    Files.copy(TestCertificates.node("n1").ca(), directory.resolve("ca.crt"));
+    try (TestServer secure =
+        new TestServer(TestServer.settings().with(TestServer.https(false)), replica::in)) {
+      secure.ask("POST", "/put?key=user:3&val=Ada");
+      browser.acceptCertificates();
+      browser.open("https://127.0.0.1:" + secure.port() + "/console#/keys?key=user:3");
+      browser.press("Allow changes");
+      browser.type("textarea", "Grace");
+      browser.press("Save");
+      browser.awaitText("Saved");
+      assertThat(new EquivalentCommands(browser, directory).run("Read")).isEqualTo("Grace");
+    }
+  }
+
+  @Test
+  void aValueIsChangedBeforeAnUpgradeIsFinished() throws IOException {
+    OneReplica former = new OneReplica();
+    former.raise(9);
+    try (TestServer old = new TestServer(TestServer.settings(), former::in)) {
+      old.hasLevel(9);
+      old.ask("POST", "/hset?tb=cart&key=pear&val=3");
+      open(old, "tables?tb=cart&type=H&key=pear");
+      browser.press("Allow changes");
+      browser.run("window.confirm = () => true");
+      browser.type("textarea", "4");
+      browser.press("Save");
+      browser.awaitText("Saved");
+      assertThat(old.ask("GET", "/hget?tb=cart&key=pear").text()).isEqualTo("4");
+      browser.press("Delete");
+      browser.awaitText("Deleted");
+      assertThat(old.ask("GET", "/hget?tb=cart&key=pear").status()).isEqualTo(404);
+    }
+  }
+
+  /** In strict mode a read tells neither the revision nor the TTL. */
+  @Test
+  void aSaveInStrictModeKeepsTheExpiryThatItCannotSee() throws IOException {
+    writable.ask("POST", "/put?key=strict&val=old&ttl=600");
+    try (TestServer strict =
+        new TestServer(TestServer.settings().with(HustdbDialect.STRICT), replica::in)) {
+      open(strict, "keys?key=strict");
+      browser.press("Allow changes");
+      browser.type("textarea", "new");
+      browser.press("Save");
+      browser.awaitText("Saved");
+    }
+    RawClient.Response stored = writable.ask("GET", "/get?key=strict");
+    assertThat(stored.text()).isEqualTo("new");
+    assertThat(stored.header("Ttl")).isEqualTo("600");
   }
 
   /** What stands beside the name of a new user who has logged in. */

@@ -44,8 +44,6 @@ import java.util.function.Supplier;
 
 /** What all groups would do, done by the applied state of one, without Raft. Thread-safe. */
 final class OneReplica implements GroupClient, Transactions {
-  private static final long CLOCK = 1_700_000_000_000L;
-
   private final ReplicaState state =
       new ReplicaState(
           "data-0",
@@ -60,6 +58,7 @@ final class OneReplica implements GroupClient, Transactions {
               new KeyLimitMachine()),
           new BarrierHashes(Runnable::run));
   private long index;
+  private long clock = 1_700_000_000_000L;
 
   /** Slots from this one on are said to be in another group. */
   volatile int secondGroupFrom = Integer.MAX_VALUE;
@@ -72,6 +71,11 @@ final class OneReplica implements GroupClient, Transactions {
   /** Goes on to a higher feature level. */
   void raise(int level) {
     apply(new KernelCommand.RaiseLevel(level).toCommand());
+  }
+
+  /** Makes the entries from now on so much later. */
+  synchronized void passTime(long millis) {
+    clock += millis;
   }
 
   /** Gives every database a limit. */
@@ -141,7 +145,7 @@ final class OneReplica implements GroupClient, Transactions {
     index++;
     ReplicaState.Round round = state.beginRound();
     List<Bytes> results =
-        round.apply(index, 1, EntryCodec.encode(CLOCK, List.of(command))).results();
+        round.apply(index, 1, EntryCodec.encode(clock, List.of(command))).results();
     round.commit();
     return CompletableFuture.completedFuture(new Replicated<>(results.get(0), index, false));
   }

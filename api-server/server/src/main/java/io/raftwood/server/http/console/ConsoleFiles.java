@@ -20,7 +20,17 @@ public final class ConsoleFiles {
   private static final String PAGE = "index.html";
   private static final String DESCRIPTION = "openapi.json";
 
-  private static final Pattern JSDOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
+  /**
+   * A script's comments, its needless spaces, and as {@code kept} its literals. Where a template or
+   * a regular expression may begin, the rest of the line counts as one; none may span two lines.
+   */
+  private static final Pattern NEEDLESS =
+      Pattern.compile(
+          """
+          (?mx) /\\*\\*(?s:.*?)\\*/\\ ? | //.*
+          | (?<kept> '(?:[^'\\\\\\n]++|\\\\.)*+' | [`"/].* )
+          | ^\\ + | \\ +(?=[,(){}=:;?&|<>+]) | (?<=[,(){}=:;?&|<>+])\\ +
+          """);
 
   /** The files that the page loads. */
   private static final List<String> PARTS =
@@ -32,9 +42,14 @@ public final class ConsoleFiles {
           "bytes.js",
           "changes.js",
           "chart.js",
+          "collection.js",
           "command.js",
           "databases.js",
           "dom.js",
+          "editor.js",
+          "element.js",
+          "errors.js",
+          "form.js",
           "groups.js",
           "growth.js",
           "hierarchy.js",
@@ -47,9 +62,12 @@ public final class ConsoleFiles {
           "people.js",
           "record.js",
           "redis.js",
+          "revision.js",
           "screen.js",
+          "shell.js",
           "sizes.js",
           "slow.js",
+          "structure.js",
           "tables.js",
           "time.js",
           "top.js",
@@ -66,16 +84,19 @@ public final class ConsoleFiles {
   }
 
   private static Route file(String path, String name) {
-    Bytes content = name.endsWith(".js") ? withoutJsDoc(read(name)) : read(name);
-    Reply reply = Reply.body(Outcome.OK, content, type(name));
+    Reply reply = Reply.body(Outcome.OK, minified(name), type(name));
     return new Route(
         "/" + path, "console", OutcomeGroup.CONSOLE, false, "GET", call -> call.respond(reply));
   }
 
-  /** Browsers need no type annotations. The lines keep their numbers, for error messages. */
-  private static Bytes withoutJsDoc(Bytes script) {
-    return Bytes.utf8(
-        JSDOC.matcher(script.toUtf8()).replaceAll(comment -> comment.group().replaceAll(".+", "")));
+  private static Bytes minified(String name) {
+    String text = read(name).toUtf8();
+    if (name.endsWith(".js")) {
+      text = NEEDLESS.matcher(text).replaceAll("${kept}").replaceAll("\n+", "\n");
+    } else if (name.endsWith(".css")) {
+      text = text.replaceAll("(?<=[{:;,\n])\\s+| (?=[{}])", "");
+    }
+    return Bytes.utf8(text);
   }
 
   private static Bytes read(String name) {

@@ -1,33 +1,49 @@
-import { ofText, quoted } from './bytes.js';
+import { ofArray, ofText, quoted, toArray, toText } from './bytes.js';
+import { Refusal, Unknown } from './errors.js';
 
 /**
- * A request to the node that served this page.
+ * A request to the node that served this page. The same value is sent, and shown as a command.
  *
  * @typedef {object} Request
  * @property {string} [method] absent: GET
+ * @property {string} [db] the database in its path
  * @property {string} path
  * @property {Record<string, string | number | boolean | undefined>} [query] values are byte strings
- * @property {Uint8Array | string} [body]
- * @property {string} [type] of the body, if the call needs a certain one
+ * @property {Record<string, string>} [headers]
+ * @property {string} [body] a byte string
+ * @property {string} [file] what stands for the body in a command, because it is a password
  * @property {boolean} [reads] a POST that changes nothing
  * @property {boolean} [unkeyed] a change whose endpoint takes no idempotency key
+ * @property {string} [id] the idempotency key; absent: a new one
+ * @property {number} [patience] the seconds for which the node may be silent
+ * @property {boolean} [waits] whether silence is no fault, as long as the node lives
  * @property {AbortSignal} [signal]
  */
+
+/** A node responds within `http.request-timeout`, which is 10 s by default. */
+const PATIENCE = 15;
+
+/** A body gets the time to be sent at this rate. */
+const BYTES_PER_SECOND = 100_000;
+
+export const ALL_DATABASES = Array.from({ length: 16 }, (_, db) => String(db));
 
 /** Who reads this page, and what it may do. */
 export const session = {
   /** The header of the user's name and password. Kept here only, so a reload forgets it. */
   authorization: '',
+  /** Whether the node has refused that password. It is not sent again, or the user would be delayed. */
+  refused: false,
   user: '',
   /** @type {string[]} */
   roles: [],
-  /** The Redis databases that the user has. Records, tables and trees count as database 0. */
-  databases: Array.from({ length: 16 }, (_, db) => String(db)),
+  databases: ALL_DATABASES,
   /** Whether the reader has switched changes on. */
   changes: false,
-  /** Whether values are hidden, in front of an audience. */
-  hidden: false,
 };
+
+/** The event at the window when the node has refused the password. */
+export const LOGIN_NEEDED = 'login-needed';
 
 /**
  * Whether changes are offered that need `role`.
@@ -38,58 +54,20 @@ export function mayChange(role) {
   return session.changes && session.roles.includes(role);
 }
 
-/** An answer that is no success. */
-export class Refusal extends Error {
-  /**
-   * @param {number} status
-   * @param {string} error the header `Error`
-   * @param {boolean} changes whether the request was to change something
-   */
-  constructor(status, error, changes) {
-    super(explained(error) + (changes && UNCHANGED.has(error) ? ' Nothing was changed.' : ''));
-    this.status = status;
-    this.error = error;
-  }
+/** @param {Request} request */
+export function isChange({ method = 'GET', reads }) {
+  return method !== 'GET' && !reads;
 }
 
-/** @type {Record<string, string>} */
-const REASONS = {
-  'not-found': 'There is no such record.',
-  'wrong-kind': 'A Redis object, or a table of another type, has this name.',
-  'version-conflict': 'The record was changed by someone else. Reload it.',
-  gone: 'Some changes were missed. Start the watch again.',
-  'outcome-unknown': 'The outcome is unknown. Check whether the change took effect before you retry.',
-  'no-quorum': 'No leader is available.',
-  overloaded: 'The node is overloaded.',
-  'disk-full': 'The disks are full.',
-  'database-full': 'The database is at its limit.',
-  'too-many-watchers': 'This node has too many watchers. Try another node.',
-  'not-ready': 'The node is not ready yet.',
-  'confined-admin': 'An admin must have all databases and channels.',
-  unauthorized: 'Wrong user name or password.',
-  'unknown-path': 'This node does not support the request. It may run an older build.',
-};
+export function uniqueId() {
+  return crypto.getRandomValues(new Uint32Array(4)).join('-');
+}
 
-/** Refusals after which a change is known not to take effect. */
-const UNCHANGED = new Set(['no-quorum', 'overloaded', 'disk-full', 'database-full', 'not-ready']);
-
-/** @param {string} error */
-function explained(error) {
-  const [word = '', ...rest] = error.split(':');
-  const detail = rest.join(':');
-  if (word === 'unknown-host') {
-    return `The host name ${detail} is not allowed. Add it to http.names in the node's configuration.`;
-  }
-  if (word === 'change-refused' || word === 'change-under-way') {
-    return `Not possible now: ${detail}.`;
-  }
-  if (word === 'forbidden') {
-    return detail.startsWith('database') ? `You have no access to ${detail}.` : `You need the role ${detail}.`;
-  }
-  if (word === 'password-delayed') {
-    return `Too many wrong passwords. Wait ${detail}.`;
-  }
-  return REASONS[word] ?? `Request rejected: ${error}`;
+/** @param {Request['query']} fields */
+function encoded(fields = {}) {
+  return Object.entries(fields)
+    .flatMap(([name, value]) => (value === undefined || value === '' ? [] : [`${name}=${quoted(String(value))}`]))
+    .join('&');
 }
 
 /**
@@ -97,11 +75,30 @@ function explained(error) {
  *
  * @param {Request} request
  */
-export function target({ path, query = {} }) {
-  const pairs = Object.entries(query).flatMap(([name, value]) =>
-    value === undefined || value === '' ? [] : [`${name}=${quoted(String(value))}`],
-  );
-  return path + (pairs.length ? '?' + pairs.join('&') : '');
+export function target({ db = '0', path, query }) {
+  return (db === '0' ? '' : `/db/${quoted(db)}`) + [path, encoded(query)].filter(Boolean).join('?');
+}
+
+/**
+ * A call of trees that reads.
+ *
+ * @param {string} db
+ * @param {string} call
+ * @param {Request['query']} fields
+ * @returns {Request}
+ */
+export function treeQuery(db, call, fields) {
+  return { ...treeChange(db, call, fields), reads: true };
+}
+
+/**
+ * @param {string} db
+ * @param {string} call
+ * @param {Request['query']} fields
+ * @returns {Request}
+ */
+export function treeChange(db, call, fields) {
+  return { method: 'POST', db, path: '/dt/' + call, body: encoded(fields), headers: { 'Content-Type': 'application/x-www-form-urlencoded' } };
 }
 
 /** The types of streamed responses. A node of release 1.3.0 sends them without the echo. */
@@ -122,39 +119,91 @@ function isFromNode({ ok, headers }, id) {
 }
 
 /**
- * Sends a request; anything but success is a {@link Refusal}.
+ * The error of a request that got no whole response.
+ *
+ * @param {Request} request
+ * @param {string} why
+ */
+export function unanswered(request, why) {
+  return isChange(request) ? new Unknown(why) : new Error(why);
+}
+
+/**
+ * Waits for a step of a request, and gives the request up if the node stays silent.
+ *
+ * @template T
+ * @param {Promise<T>} step
+ * @param {Request} request
+ * @param {AbortController} silence
+ */
+async function patiently(step, request, silence) {
+  const millis = 1000 * ((request.patience ?? PATIENCE) + (request.body?.length ?? 0) / BYTES_PER_SECOND);
+  const giveUp = () => silence.abort();
+  const timer = setInterval(request.waits ? () => ask({ path: '/livez', patience: 5 }).catch(giveUp) : giveUp, millis);
+  try {
+    return await step;
+  } catch (error) {
+    throw request.signal?.aborted ? error : unanswered(request, 'The node is not responding.');
+  } finally {
+    clearInterval(timer);
+  }
+}
+
+/**
+ * Sends a request, and throws unless it succeeds. `next` gives the bytes of the response as they
+ * arrive, and nothing at its end.
+ *
+ * @param {Request} request
+ */
+export async function open(request) {
+  if (session.refused) {
+    throw new Refusal(401, 'unauthorized', false);
+  }
+  const { method, body, id = uniqueId() } = request;
+  const { authorization } = session;
+  const headers = {
+    ...request.headers,
+    'X-Request-Id': id,
+    ...(authorization && { Authorization: authorization }),
+    ...(isChange(request) && !request.unkeyed && { 'Idempotency-Key': id }),
+  };
+  const silence = new AbortController();
+  const signal = /** @type {any} */ (AbortSignal).any([silence.signal, request.signal ?? silence.signal]);
+  // Without credentials the browser adds none by itself, and never asks for a password.
+  const sent = fetch(target(request), { method, headers, body: body && toArray(body), signal, credentials: 'omit', cache: 'no-store' });
+  const answer = await patiently(sent, request, silence);
+  if (!isFromNode(answer, id)) {
+    throw unanswered(request, `A response with status ${answer.status} came, but not from a node.`);
+  }
+  if (answer.status === 401 && authorization === session.authorization && !session.refused) {
+    session.refused = true;
+    dispatchEvent(new Event(LOGIN_NEEDED));
+  }
+  // Trees fail with the status 200.
+  const error = answer.headers.get('Error');
+  if (error !== null) {
+    throw isChange(request) && /^(outcome-unknown|internal-fault)/.test(error) ? new Unknown() : new Refusal(answer.status, error, isChange(request));
+  }
+  const reader = answer.body?.getReader();
+  const next = async () => {
+    const part = reader && (await patiently(reader.read(), request, silence)).value;
+    return part && ofArray(part);
+  };
+  return { headers: answer.headers, next };
+}
+
+/**
+ * As {@link open}, with the whole body as a byte string.
  *
  * @param {Request} request
  */
 export async function ask(request) {
-  /** @type {Record<string, string>} */
-  const headers = session.authorization ? { Authorization: session.authorization } : {};
-  const { method = 'GET', body, type, signal } = request;
-  const changes = method !== 'GET' && !request.reads;
-  if (type) {
-    headers['Content-Type'] = type;
+  const { headers, next } = await open(request);
+  let body = '';
+  for (let part; (part = await next()) !== undefined; ) {
+    body += part;
   }
-  const id = Array.from(crypto.getRandomValues(new Uint32Array(4))).join('-');
-  headers['X-Request-Id'] = id;
-  if (changes && !request.unkeyed) {
-    headers['Idempotency-Key'] = id;
-  }
-  const unknown = changes ? ' ' + REASONS['outcome-unknown'] : '';
-  /** @type {Response} */
-  let answer;
-  try {
-    // Without credentials the browser adds none by itself, and never asks for a password.
-    answer = await fetch(target(request), { method, headers, body, signal, credentials: 'omit' });
-  } catch (error) {
-    throw signal?.aborted ? error : new Error('The node is not responding.' + unknown);
-  }
-  if (!isFromNode(answer, id)) {
-    throw new Error(`A response with status ${answer.status} came, but not from a node.` + unknown);
-  }
-  if (!answer.ok) {
-    throw new Refusal(answer.status, answer.headers.get('Error') ?? '', changes);
-  }
-  return answer;
+  return { headers, body };
 }
 
 /**
@@ -162,59 +211,31 @@ export async function ask(request) {
  * @returns {Promise<any>}
  */
 export async function json(request) {
-  return (await ask(request)).json();
+  return JSON.parse(toText((await ask(request)).body) ?? '');
 }
 
 /**
- * A call of trees that reads.
+ * A transaction with a line of JSON for each call.
  *
- * @param {string} call
- * @param {Record<string, string>} fields
- * @returns {Promise<any>}
+ * @param {string} db
+ * @param {Request['query'][]} calls texts are byte strings
+ * @returns {Request}
  */
-export async function tree(call, fields) {
-  const type = 'application/x-www-form-urlencoded';
-  const answer = await json({ method: 'POST', path: '/dt/' + call, body: form(fields), type, reads: true });
-  if (answer.status !== 'success') {
-    throw new Error(`Request rejected: ${answer.data}`);
-  }
-  return answer;
-}
-
-/** @param {Record<string, string>} fields */
-export function form(fields) {
-  return Object.entries(fields)
-    .map(([name, value]) => `${name}=${quoted(ofText(value))}`)
-    .join('&');
+export function transaction(db, calls) {
+  const field = (/** @type {[string, unknown]} */ [name, value]) => {
+    const text = typeof value === 'string' ? toText(value) : value;
+    return typeof value === 'string' && text === undefined ? [name + '64', btoa(value)] : [name, text];
+  };
+  const body = calls.map((call = {}) => JSON.stringify(Object.fromEntries(Object.entries(call).map(field)))).join('\n');
+  return { method: 'POST', db, path: '/txn', body: ofText(body) };
 }
 
 /**
- * The command line that sends `request`.
+ * The results of a {@link transaction}.
  *
  * @param {Request} request
- * @param {string} [body] its body there
+ * @returns {Promise<any[]>}
  */
-export function curl(request, body) {
-  const { method = 'GET' } = request;
-  return [
-    'curl',
-    location.protocol === 'https:' ? '--cacert ca.crt' : '',
-    session.user ? `-u ${session.user}` : '',
-    method === 'GET' || (body && method === 'POST') ? '' : `-X ${method}`,
-    body ? `--data-binary ${body}` : '',
-    `'${location.origin}${target(request)}'`,
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
-/**
- * The `raftwood` command for this node.
- *
- * @param {string} words
- */
-export function command(words) {
-  const secure = location.protocol === 'https:' ? ' --ca ca.crt' : '';
-  const user = session.user ? ` --user ${session.user}` : '';
-  return `raftwood ${words} -e ${secure ? 'https://' : ''}${location.host}${secure}${user}`;
+export async function results(request) {
+  return (toText((await ask(request)).body) ?? '').trim().split('\n').map((line) => JSON.parse(line));
 }

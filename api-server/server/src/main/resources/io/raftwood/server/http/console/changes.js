@@ -1,8 +1,10 @@
-import { ask, curl, Refusal, session } from './api.js';
-import { clipped, ofText, shown, toText } from './bytes.js';
-import { button, choice, commands, el, failure, fill } from './dom.js';
-import { inQuotes, replies } from './redis.js';
-import { address } from './screen.js';
+import { open } from './api.js';
+import { clipped, ofText, toText } from './bytes.js';
+import { button, choice, el, failure, fill, labelled, secret } from './dom.js';
+import { ofReply, Refusal } from './errors.js';
+import { replies, running, TYPES } from './redis.js';
+import { address, databaseChoice, databaseOf, go } from './screen.js';
+import { Commands } from './shell.js';
 
 /** Older changes leave the page. */
 const SHOWN = 500;
@@ -26,21 +28,32 @@ const MESSAGE_BYTES = 1000;
  * @property {string} [type] of an object
  * @property {string} [event] what happened to an object
  * @property {boolean} [more] whether the next change belongs to the same transaction
- * @property {string} [reason]
  */
 
 /**
  * What is followed.
  *
- * @typedef {{source: string, db: string, prefix: string}} Subject
+ * @typedef {{source: string, db: string, prefix: string, match: string, type: string, tb: string}} Subject
  */
 
-/** @type {Record<string, {title: string, field: string, heads: string[]}>} */
+/** @type {Record<string, {title: string, field: string, heads: string[], types?: string[][]}>} */
 const SOURCES = {
-  records: { title: 'Records', field: 'Prefix', heads: ['Time', 'Event', 'Type', 'Key', 'Version', 'Value'] },
-  objects: { title: 'Redis objects', field: 'Prefix', heads: ['Time', 'Event', 'Type', 'Key'] },
+  records: {
+    title: 'Strings, tables, trees',
+    field: 'Prefix',
+    heads: ['Time', 'Event', 'Type', 'Key', 'Version', 'Value'],
+    types: [['key', 'string'], ['hash'], ['set'], ['zset', 'sorted set'], ['tree']],
+  },
+  objects: {
+    title: 'Keys of all types',
+    field: 'Prefix or pattern',
+    heads: ['Time', 'Event', 'Type', 'Key'],
+    types: Object.entries(TYPES).map(([type, { name }]) => [type, name]),
+  },
   channels: { title: 'Channels', field: 'Channel or pattern', heads: ['Time', 'Channel', 'Message'] },
 };
+
+const GLOB = /[*?[]/;
 
 /**
  * Changes and messages as they happen.
@@ -48,84 +61,101 @@ const SOURCES = {
  * @param {import('./screen.js').Screen} screen
  */
 export function changes(screen) {
-  const prefix = el('input', { name: 'prefix', value: toText(screen.params.prefix ?? ''), autocomplete: 'off' });
-  const offered = Object.entries(SOURCES).filter(([name]) => name !== 'records' || session.databases.includes('0'));
-  const source = choice('source', offered.map(([name, { title }]) => [name, title]), screen.params.source ?? '');
-  const db = choice('db', session.databases.map((number) => [number]), screen.params.db ?? '0');
-  source.addEventListener('change', () => (location.hash = address('changes', { source: source.value })));
-  const { field, heads } = SOURCES[source.value] ?? { field: '', heads: [] };
-  const subject = (/** @type {string} */ names) => ({ source: source.value, db: db.value, prefix: names });
+  const { params } = screen;
+  const source = choice('source', Object.entries(SOURCES).map(([name, { title }]) => [name, title]), params.source ?? '');
+  const { field, heads, types } = SOURCES[source.value] ?? { field: '', heads: [] };
+  const names = el('input', { name: 'prefix', size: 9, value: toText(params.match || (params.prefix ?? '')), autocomplete: 'off' });
+  const db = databaseChoice(databaseOf(screen));
+  const type = choice('type', [['', 'all'], ...(types ?? [])], params.type ?? '');
+  const tb = el('input', { name: 'tb', size: 6, value: toText(params.tb ?? ''), placeholder: 'all', autocomplete: 'off' });
+  source.addEventListener('change', () => go('changes', { source: source.value, db: db.value }));
+  const typed = () => {
+    const bytes = ofText(names.value);
+    const glob = source.value === 'objects' && GLOB.test(bytes) && bytes !== params.prefix;
+    return { source: source.value, db: db.value, prefix: glob ? '' : bytes, match: glob ? bytes : '', type: type.value, tb: ofText(tb.value) };
+  };
   const rows = el('tbody');
   const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Not watching.');
-  let following = new AbortController();
+  const following = new AbortController();
   screen.signal.addEventListener('abort', () => following.abort());
-  const shell = el('div', {}, fromShell(subject('')));
+  const commands = new Commands(() => [['Follow', request(typed(), 'now')]]);
   const stop = () => {
     following.abort();
-    history.replaceState(null, '', address('changes', { source: source.value }));
     fill(state, 'Stopped.');
   };
-  const begin = (/** @type {string} */ names) => {
-    following.abort();
-    following = new AbortController();
-    history.replaceState(null, '', address('changes', subject(names)));
-    fill(rows);
-    fill(shell, fromShell(subject(names)));
-    const { signal } = following;
-    follow(subject(names), rows, state, signal).catch((error) => !signal.aborted && fill(state, failure(error)));
-  };
-  const start = (/** @type {Event} */ event) => {
+  const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    begin(ofText(prefix.value));
+    go('changes', typed());
   };
-  fill(
-    screen.root,
-    el('h1', {}, 'Watch'),
-    el(
-      'form',
-      { class: 'bar', submit: start },
-      el('label', {}, 'Follow ', source),
-      source.value === 'objects' && el('label', {}, 'Database ', db),
-      el('label', {}, field + ' ', prefix),
-      el('button', { class: 'main' }, 'Start'),
-      button('Stop', stop),
-    ),
-    state,
-    el(
-      'div',
-      { class: 'scroll' },
-      el(
-        'table',
-        {},
-        el('thead', {}, el('tr', {}, heads.map((head) => el('th', { scope: 'col' }, head)))),
-        rows,
-      ),
-    ),
-    shell,
+  const form = el(
+    'form',
+    { class: 'bar', submit, input: () => commands.update() },
+    labelled('Follow', source),
+    types && [labelled('Database', db), labelled('Type', type)],
+    source.value === 'records' && labelled('Table or tree', tb),
+    labelled(field, names),
+    el('div', { class: 'bar' }, el('button', { class: 'main' }, 'Start'), button('Stop', stop)),
   );
-  if (screen.params.prefix !== undefined) {
-    begin(screen.params.prefix);
+  const head = el('thead', {}, el('tr', {}, heads.map((title) => el('th', { scope: 'col' }, title))));
+  fill(screen.root, el('h1', {}, 'Watch'), form, state, el('div', { class: 'scroll' }, el('table', { class: heads.length > 4 && 'wide' }, head, rows)), commands.root);
+  if (params.prefix !== undefined) {
+    const { signal } = following;
+    fill(state, 'Connecting ...');
+    // The field cannot hold a prefix that is no text.
+    const subject = { ...typed(), prefix: params.prefix };
+    follow(subject, rows, state, signal).catch((error) => !signal.aborted && fill(state, failure(error)));
   }
 }
 
-/** @param {Subject} subject */
-function watching({ source, db, prefix }) {
-  return source === 'objects' ? { kind: 'object', db, prefix } : { prefix };
+/**
+ * @param {Subject} subject
+ * @param {string} from
+ * @returns {import('./api.js').Request}
+ */
+function request({ source, db, prefix, match, type, tb }, from) {
+  const stream = { waits: true, patience: 5 };
+  if (source === 'channels') {
+    return { ...running([[GLOB.test(prefix) || !prefix ? 'PSUBSCRIBE' : 'SUBSCRIBE', prefix || '*']], { db: '0' }), ...stream };
+  }
+  // The node selects keys by the part before a pattern's first wildcard, and this page by the rest.
+  const objects = { path: '/watch', query: { kind: 'object', db, prefix: prefix || match.replace(/[*?[\\][^]*/, ''), from } };
+  return { ...(source === 'objects' ? objects : { db, path: '/watch', query: { kind: type, tb, prefix, from } }), ...stream };
 }
 
-/** @param {Subject} subject */
-function subscription({ prefix }) {
-  return [/[*?[]|^$/.test(prefix) ? 'PSUBSCRIBE' : 'SUBSCRIBE', prefix || '*'];
+/**
+ * Whether a name has a pattern of Redis. It returns only to the last star, so no pattern takes long.
+ *
+ * @param {string} glob
+ * @param {string} name
+ */
+function matches(glob, name) {
+  const parts = glob.match(/\\[^]|\[(?:\\[^]|[^\]])*\]?|[^]/g) ?? [];
+  const takes = (/** @type {string} */ part, /** @type {string} */ char) => {
+    const [, not, set] = /^\[(\^?)([^]*?)\]?$/.exec(part) ?? [];
+    const among = [...(set ?? '').matchAll(/\\([^])|([^])-([^])|([^])/g)].some(([, escaped, low = '', high = '', one]) => char === (escaped ?? one) || (char >= low && char <= high) || (char >= high && char <= low));
+    return set === undefined ? part === '?' || part.at(-1) === char : among !== Boolean(not);
+  };
+  let [part, at, star, resume] = [0, 0, -1, 0];
+  while (at < name.length) {
+    if (parts[part] === '*') {
+      [star, resume] = [part++, at];
+    } else if (part < parts.length && takes(parts[part] ?? '', name.charAt(at))) {
+      [part, at] = [part + 1, at + 1];
+    } else if (star >= 0) {
+      [part, at] = [star + 1, ++resume];
+    } else {
+      return false;
+    }
+  }
+  return parts.slice(part).every((rest) => rest === '*');
 }
 
-/** @param {Subject} subject */
-function fromShell(subject) {
-  const [command, name = ''] = subscription(subject);
-  const line =
-    subject.source === 'channels'
-      ? curl({ method: 'POST', path: '/redis' }, `'${command} ${inQuotes(name).replaceAll("'", '\\x27')}'`)
-      : curl({ path: '/watch', query: watching(subject) });
-  return commands(line.replace('curl', 'curl -N'));
+/**
+ * @param {Subject} subject
+ * @param {Change} change
+ */
+function isWanted({ source, match, type }, change) {
+  return source !== 'objects' || ((!type || type === change.type) && (!match || matches(match, atob(change.key ?? ''))));
 }
 
 /**
@@ -133,11 +163,12 @@ function fromShell(subject) {
  * @param {import('./dom.js').Child[]} cells
  */
 function add(rows, cells) {
-  rows.prepend(el('tr', {}, [new Date().toLocaleTimeString(), ...cells].map((cell) => el('td', {}, cell))));
+  const heads = rows.previousElementSibling?.querySelectorAll('th');
+  rows.prepend(el('tr', {}, [new Date().toLocaleTimeString(), ...cells].map((cell, i) => el('td', { 'data-label': heads?.[i]?.textContent ?? '' }, cell))));
   rows.children[SHOWN]?.remove();
 }
 
-/** @param {string} text */
+/** @param {import('./dom.js').Child} text */
 function cell(text) {
   return el('span', { class: 'text' }, text);
 }
@@ -151,14 +182,14 @@ function cell(text) {
  * @param {AbortSignal} signal
  */
 async function listen(subject, rows, state, signal) {
-  for await (const reply of replies([subscription(subject)], { db: '0', signal })) {
+  for await (const reply of replies({ ...request(subject, ''), signal })) {
     if (!Array.isArray(reply)) {
       const passing = reply instanceof Error && /^(TRYAGAIN|CLUSTERDOWN|ERR outcome)/.test(reply.message);
-      throw passing ? reply : new Ended(reply instanceof Error ? reply.message : '');
+      throw passing ? reply : new Ended(reply instanceof Error ? ofReply(reply.message).message : '');
     }
     const [channel, message] = reply.slice(-2);
     if (typeof channel === 'string' && typeof message === 'string') {
-      add(rows, [cell(clipped(channel, PREVIEW_BYTES)), cell(session.hidden ? '•••' : clipped(message, MESSAGE_BYTES))]);
+      add(rows, [cell(clipped(channel, PREVIEW_BYTES)), cell(secret(clipped(message, MESSAGE_BYTES)))]);
     } else {
       if (rows.hasChildNodes()) {
         add(rows, ['', 'Reconnected. Messages in between were missed.']);
@@ -179,20 +210,19 @@ async function listen(subject, rows, state, signal) {
 async function follow(subject, rows, state, signal) {
   let from = 'now';
   while (!signal.aborted) {
-    const query = { ...watching(subject), from, values: session.hidden ? false : undefined };
     let why = 'The connection was closed.';
     try {
       if (subject.source === 'channels') {
         await listen(subject, rows, state, signal);
       } else {
-        const answer = await ask({ path: '/watch', query, signal });
+        const { next } = await open({ ...request(subject, from), signal });
         fill(state, 'Watching. Changes appear here, newest first.');
-        for await (const change of lines(answer)) {
+        for await (const change of lines(next)) {
           if (change.op === 'gone') {
-            throw new Ended(`Some changes were missed (${change.reason}). Start the watch again.`);
+            throw new Ended('Some changes were missed. Start the watch again.');
           }
           from = change.cursor ?? from;
-          if (change.op === 'put' || change.op === 'del') {
+          if ((change.op === 'put' || change.op === 'del') && isWanted(subject, change)) {
             add(rows, cells(change, subject.db));
           }
         }
@@ -201,7 +231,7 @@ async function follow(subject, rows, state, signal) {
       if (signal.aborted || error instanceof Ended || (error instanceof Refusal && error.status < 500)) {
         throw error;
       }
-      why = error instanceof Refusal ? error.message : why;
+      why = error instanceof Refusal || /not responding/.test(String(error)) ? /** @type {Error} */ (error).message : why;
     }
     fill(state, `${why} Reconnecting ...`);
     await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -212,24 +242,18 @@ async function follow(subject, rows, state, signal) {
 class Ended extends Error {}
 
 /**
- * @param {Response} answer
+ * @param {() => Promise<string | undefined>} next
  * @returns {AsyncGenerator<Change>}
  */
-async function* lines(answer) {
-  const reader = /** @type {ReadableStream<Uint8Array>} */ (answer.body).getReader();
-  const decoder = new TextDecoder();
+async function* lines(next) {
   let text = '';
-  while (true) {
-    const { done, value } = await reader.read();
-    if (done) {
-      return;
-    }
+  for (let bytes; (bytes = await next()) !== undefined; ) {
     // A line can have many MiB: only what is new is searched.
-    const parts = decoder.decode(value, { stream: true }).split('\n');
+    const parts = bytes.split('\n');
     parts[0] = text + parts[0];
     text = parts.pop() ?? '';
     for (const line of parts.filter(Boolean)) {
-      yield JSON.parse(line);
+      yield JSON.parse(toText(line) ?? '');
     }
   }
 }
@@ -242,14 +266,14 @@ function cells({ op, kind, tb, key, ver, val, why, type, event }, db) {
   const sign = op === 'put' ? '+' : '−';
   if (kind === 'object') {
     const name = atob(key ?? '');
-    return [`${sign} ${event}`, type, el('a', { class: 'text', href: address('keys', { db, key: name }) }, clipped(name, PREVIEW_BYTES))];
+    return [`${sign} ${event}`, TYPES[type ?? '']?.name, el('a', { class: 'text', href: address('keys', { db, key: name }) }, clipped(name, PREVIEW_BYTES))];
   }
   const value = val === undefined ? '' : kind === 'zset' ? val : atob(val);
   return [
     `${sign} ${why ?? (op === 'put' ? 'put' : 'deleted')}`,
     kind ?? '',
-    cell([tb, key && shown(atob(key))].filter(Boolean).join(' › ')),
+    cell([tb, key && clipped(atob(key), PREVIEW_BYTES)].filter(Boolean).join(' › ')),
     ver ?? '',
-    cell(clipped(value, PREVIEW_BYTES)),
+    value && cell(secret(clipped(value, PREVIEW_BYTES))),
   ];
 }

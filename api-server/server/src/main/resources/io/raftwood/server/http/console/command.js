@@ -1,8 +1,9 @@
-import { curl, session } from './api.js';
+import { session } from './api.js';
 import { beginning, ofText, size } from './bytes.js';
-import { button, choice, commands, el, failure, fill } from './dom.js';
-import { inQuotes, redis, replies, Status } from './redis.js';
-import { howToChange } from './screen.js';
+import { button, el, failure, fill, secret } from './dom.js';
+import { inQuotes, redis, replies, running, Status } from './redis.js';
+import { databaseChoice, databaseOf, howToChange } from './screen.js';
+import { Commands } from './shell.js';
 
 /** @typedef {import('./redis.js').Reply} Reply */
 
@@ -18,18 +19,21 @@ const entered = /** @type {string[]} */ ([]);
  * @param {import('./screen.js').Screen} screen
  */
 export function command(screen) {
-  const db = choice('db', session.databases.map((number) => [number]), screen.params.db ?? '0');
+  const db = databaseChoice(databaseOf(screen));
   const input = el('textarea', { name: 'command', 'aria-label': 'Redis command', rows: 2, spellcheck: 'false', autocapitalize: 'off', placeholder: 'HGETALL user:1' });
   const hint = el('div', { class: 'hint quiet' });
   const output = el('div', { class: 'output', role: 'log' });
   /** @type {any[][]} */
   let table = [];
-  let running = new AbortController();
+  let active = new AbortController();
+  let last = '';
+  const equivalent = new Commands(() => [['Run', () => (input.value.trim() || last ? request(input.value.trim() || last, db.value) : undefined)]]);
   let position = entered.length;
-  screen.signal.addEventListener('abort', () => running.abort());
+  screen.signal.addEventListener('abort', () => active.abort());
   const put = (/** @type {string} */ text) => {
     input.value = text;
     input.focus();
+    equivalent.update();
     fill(hint, help(table, text, put));
   };
   const run = () => {
@@ -38,15 +42,17 @@ export function command(screen) {
       return;
     }
     position = entered[entered.length - 1] === text ? entered.length : entered.push(text);
-    running.abort();
-    running = new AbortController();
+    last = text;
+    active.abort();
+    active = new AbortController();
     const result = el('div', {}, el('pre', { class: 'entered' }, `${db.value}> ${text}`));
     output.prepend(result);
     output.children[SHOWN.commands]?.remove();
     put('');
-    void execute(text, db, result, running);
+    void execute(text, db, result, active);
   };
   input.addEventListener('input', () => fill(hint, help(table, input.value, put)));
+  [input, db].forEach((field) => field.addEventListener('input', () => equivalent.update()));
   input.addEventListener('keydown', (event) => {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
     const passed = step === -1 ? input.value.slice(0, input.selectionStart) : input.value.slice(input.selectionEnd);
@@ -66,14 +72,22 @@ export function command(screen) {
     el('div', { class: 'bar' }, button('Run', run, 'main'), el('label', {}, 'Database ', db), button('Clear', () => fill(output))),
     hint,
     howToChange('write', 'run commands that write'),
+    equivalent.root,
     output,
-    commands(curl({ method: 'POST', path: '/redis' }, "'HGETALL user:1'")),
   );
   put('');
-  redis([['COMMAND']], { db: '0', signal: screen.signal }).then(
+  redis([['COMMAND']], { db: db.value, signal: screen.signal }).then(
     ([all]) => fill(hint, help((table = all), input.value, put)),
     (error) => fill(hint, failure(error)),
   );
+}
+
+/**
+ * @param {string} text
+ * @param {string} db
+ */
+function request(text, db) {
+  return { ...running(ofText(text), { db, changes: session.changes }), waits: true };
 }
 
 /**
@@ -82,10 +96,10 @@ export function command(screen) {
  * @param {string} text
  * @param {HTMLSelectElement} db
  * @param {HTMLElement} result
- * @param {AbortController} running
+ * @param {AbortController} active
  */
-async function execute(text, db, result, running) {
-  const stop = button('Stop', () => running.abort());
+async function execute(text, db, result, active) {
+  const stop = button('Stop', () => active.abort());
   const shown = el('div');
   result.append(stop, shown);
   try {
@@ -96,17 +110,19 @@ async function execute(text, db, result, running) {
     if (/^\s*hello\s+3/im.test(text)) {
       throw new Error('This box speaks RESP2.');
     }
-    for await (const reply of replies(ofText(text), { db: db.value, changes: session.changes, signal: running.signal })) {
+    for await (const reply of replies({ ...request(text, db.value), signal: active.signal })) {
       const all = lines(reply);
       const rest = all.length > SHOWN.lines ? ['... (more is not shown)'] : [];
       const refused = reply instanceof Error && reply.message.startsWith('NOPERM');
-      shown.append(el('div', {}, el('pre', { class: reply instanceof Error && 'bad' }, [...all.slice(0, SHOWN.lines), ...rest].join('\n')), refused && howToChange('write', 'run it')));
+      const said = [...all.slice(0, SHOWN.lines), ...rest].join('\n');
+      const hasValues = typeof reply === 'string' || Array.isArray(reply);
+      shown.append(el('div', {}, el('pre', { class: reply instanceof Error && 'bad' }, hasValues ? secret(said) : said), refused && howToChange('write', 'run it')));
       shown.children[SHOWN.replies] && shown.firstChild?.remove();
       const selected = /^select\s+(\d+)$/i.exec(text)?.[1];
       db.value = selected && reply instanceof Status ? selected : db.value;
     }
   } catch (error) {
-    shown.append(running.signal.aborted ? el('p', { class: 'quiet' }, 'Stopped. A write may still have taken effect.') : failure(error));
+    shown.append(active.signal.aborted ? el('p', { class: 'quiet' }, 'Stopped. A write may still have taken effect.') : failure(error));
   }
   stop.remove();
 }
@@ -128,7 +144,7 @@ function lines(reply) {
     const part = beginning(reply, SHOWN.bytes);
     // INFO and its like are texts for people.
     const text = /^(# |id=)[ -~\r\n]*$/.test(part) ? part.trimEnd().split(/\r?\n/) : [inQuotes(part)];
-    return session.hidden ? ['•••'] : part === reply ? text : [...text, `... (${size(reply.length)} in all)`];
+    return part === reply ? text : [...text, `... (${size(reply.length)} in all)`];
   }
   if (reply instanceof Error) {
     return ['(error) ' + reply.message];

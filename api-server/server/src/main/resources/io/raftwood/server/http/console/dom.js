@@ -100,17 +100,60 @@ export function choice(name, options, chosen) {
 }
 
 /**
- * The commands that do the same from a shell.
- *
- * @param {...string} lines
+ * @param {string} label
+ * @param {HTMLElement} field
  */
-export function commands(...lines) {
-  return el(
-    'details',
-    { class: 'commands' },
-    el('summary', {}, 'Equivalent commands'),
-    lines.map((line) => el('pre', {}, el('code', {}, line))),
-  );
+export function labelled(label, field) {
+  return el('label', {}, label + ' ', field);
+}
+
+export function loading() {
+  return el('p', { class: 'quiet busy' }, 'Loading ...');
+}
+
+/**
+ * Offers the next page, if there is one.
+ *
+ * @param {HTMLElement} pages
+ * @param {unknown} next
+ * @param {() => Promise<void>} show
+ */
+export function more(pages, next, show) {
+  if (next) {
+    const press = button('More', async () => {
+      const waiting = loading();
+      press.replaceWith(waiting);
+      await show().catch((error) => pages.append(failure(error)));
+      waiting.remove();
+    });
+    pages.append(press);
+  }
+}
+
+/** Whether values are hidden, in front of an audience. */
+let hidden = false;
+
+/** @type {WeakMap<Element, () => void>} */
+const secrets = new WeakMap();
+
+/**
+ * What leaves the page while values are hidden. It returns as it was, with all that was typed in it.
+ *
+ * @param {Child} content
+ * @param {string} [mask]
+ */
+export function secret(content, mask = '•••') {
+  const place = el('span', { class: 'secret' });
+  const show = () => fill(place, hidden ? mask : content);
+  secrets.set(place, show);
+  show();
+  return place;
+}
+
+/** @param {boolean} hide */
+export function hideValues(hide) {
+  hidden = hide;
+  document.querySelectorAll('.secret').forEach((place) => secrets.get(place)?.());
 }
 
 /** @param {unknown} error */

@@ -1,7 +1,7 @@
 import { mayChange } from './api.js';
 import { clipped, ofText } from './bytes.js';
-import { button, el, failure, fill, table } from './dom.js';
-import { pairs, redis } from './redis.js';
+import { button, el, failure, fill, labelled, table } from './dom.js';
+import { pairs, redis, running } from './redis.js';
 import { duration, withTime } from './time.js';
 import { PAGE } from './types.js';
 
@@ -23,6 +23,7 @@ export async function groups(view) {
   const { key, revision } = view.found;
   const all = revision === 0 ? [] : await info(view, ['XINFO', 'GROUPS', key]);
   const chosen = opened.get(view);
+  view.further = [];
   const rows = all.map((group) => [
     button(clipped(group.name, 200), () => open(view, group.name, '-'), 'name'),
     String(group.consumers),
@@ -37,6 +38,7 @@ export async function groups(view) {
     chosen && all.some(({ name }) => name === chosen.name) && (await group(view, chosen.name, chosen.from)),
     mayChange('write') && revision > 0 && el('div', { class: 'bar' }, button('Add group', () => create(view))),
   );
+  view.form.commands.update();
 }
 
 /**
@@ -61,11 +63,13 @@ async function info(view, command) {
 
 /**
  * @param {View} view
- * @param {string} news
- * @param {string[]} command
+ * @param {string} label
+ * @param {() => string[]} command
+ * @returns {import('./form.js').Action}
  */
-function change(view, news, command) {
-  return view.attempt(news, () => view.run(command).then(() => groups(view)));
+function change(view, label, command) {
+  const options = { db: view.options.db, changes: true };
+  return { label, request: () => running([command()], options), send: () => redis([command()], options), after: () => view.turn(view.cursors) };
 }
 
 /**
@@ -80,14 +84,16 @@ async function group(view, name, from) {
   const [pending = []] = await redis([['XPENDING', key, name, from, '+', String(PAGE)]], view.options);
   const text = (/** @type {string} */ bytes) => el('span', { class: 'text' }, clipped(bytes, 200));
   const inWords = (/** @type {bigint} */ millis) => duration(Number(millis / 1000n));
+  const acknowledge = (/** @type {string} */ id) => ({ ...change(view, 'Acknowledge', () => ['XACK', key, name, id]), news: 'Acknowledged' });
   const rows = pending.map(([id, consumer, idle, deliveries]) => [
     withTime(id),
     text(consumer),
     inWords(idle),
     String(deliveries),
-    mayChange('write') && button('Acknowledge', () => change(view, 'Acknowledged', ['XACK', key, name, id])),
+    mayChange('write') && view.form.button(acknowledge(id)),
   ]);
-  const destroy = () => confirm(`Delete the group ${clipped(name, 200)}?`) && change(view, 'Deleted', ['XGROUP', 'DESTROY', key, name]);
+  const destroy = { ...change(view, 'Delete group', () => ['XGROUP', 'DESTROY', key, name]), question: `Delete the group ${clipped(name, 200)}?`, news: 'Deleted' };
+  view.further = mayChange('write') ? [...pending.slice(0, 1).map(([id]) => acknowledge(id)), destroy] : [];
   return el(
     'div',
     { class: 'element' },
@@ -98,7 +104,7 @@ async function group(view, name, from) {
       'div',
       { class: 'bar' },
       pending.length === PAGE && button('Next pending', () => open(view, name, '(' + pending[PAGE - 1]?.[0])),
-      mayChange('write') && button('Delete group', destroy, 'danger'),
+      mayChange('write') && view.form.button(destroy),
     ),
   );
 }
@@ -107,13 +113,7 @@ async function group(view, name, from) {
 function create(view) {
   const name = el('input', { name: 'group', required: true, autocomplete: 'off' });
   const start = el('select', {}, el('option', { value: '$' }, 'new entries'), el('option', { value: '0' }, 'all entries'));
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    void change(view, 'Saved', ['XGROUP', 'CREATE', view.found.key, ofText(name.value), start.value]);
-  };
-  fill(
-    view.form,
-    el('form', { class: 'bar', submit }, el('label', {}, 'Group ', name), el('label', {}, 'Delivers ', start), el('button', { class: 'main' }, 'Save')),
-  );
+  const save = change(view, 'Save', () => ['XGROUP', 'CREATE', view.found.key, ofText(name.value), start.value]);
+  view.form.show([labelled('Group', name), labelled('Delivers', start)], [{ ...save, after: () => view.reload() }], button('Close', () => view.close()));
   name.focus();
 }

@@ -1,8 +1,7 @@
 import { json } from './api.js';
 import { clipped } from './bytes.js';
-import { button, el, failure, fill } from './dom.js';
+import { button, el, failure, fill, loading, more } from './dom.js';
 import { describe, sizeOf, TYPES } from './redis.js';
-import { more } from './tables.js';
 import { duration } from './time.js';
 
 /** Entries of a level that are shown at a time. */
@@ -62,6 +61,7 @@ export function level(at) {
  */
 async function page(at, waiting, cursor, known, made = new Map()) {
   const ready = () => [...waiting.keys()].filter((name) => cursor === null || name <= known).sort();
+  const busy = made.size === 0 ? at.parent.appendChild(loading()) : undefined;
   try {
     if (cursor !== null && ready().length < STEP) {
       const strings = await json({ ...listing(at.prefix, at.by, cursor), signal: at.signal });
@@ -74,6 +74,8 @@ async function page(at, waiting, cursor, known, made = new Map()) {
   } catch (error) {
     at.parent.append(failure(error));
     return;
+  } finally {
+    busy?.remove();
   }
   const names = ready().slice(0, STEP);
   // The way to the chosen key stands first, until its own page is shown and it moves there.

@@ -32,6 +32,16 @@ const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignif
 const whole = new Intl.NumberFormat('en').format;
 const millis = (/** @type {number} */ value) => (value < 1000 ? `${compact(value)} ms` : `${compact(value / 1000)} s`);
 
+/** @param {import('./screen.js').Screen} screen */
+function minutesOf({ params }) {
+  return MINUTES.find((choice) => String(choice) === params.minutes) ?? 60;
+}
+
+/** @param {import('./screen.js').Screen} screen */
+export function historyRequest(screen) {
+  return { path: '/metrics/history', query: { seconds: minutesOf(screen) * 60 }, signal: screen.signal };
+}
+
 /**
  * Keeps the cluster's figures and charts up to date in `charts`, and its elections in `elections`.
  *
@@ -41,7 +51,7 @@ const millis = (/** @type {number} */ value) => (value < 1000 ? `${compact(value
  * @param {(node: string) => boolean} isMember
  */
 export function followHistory(screen, charts, elections, isMember) {
-  const minutes = MINUTES.find((choice) => String(choice) === screen.params.minutes) ?? 60;
+  const minutes = minutesOf(screen);
   const choices = MINUTES.map((choice) =>
     el('a', { href: address('', { minutes: String(choice) }), 'aria-current': choice === minutes && 'true' }, choice < 60 ? `${choice} min` : '1 hour'),
   );
@@ -59,7 +69,7 @@ export function followHistory(screen, charts, elections, isMember) {
   };
   void repeatedly(screen, 5, grid, async () => {
     /** @type {History} */
-    const history = await json({ path: '/metrics/history', query: { seconds: minutes * 60 }, signal: screen.signal }).catch((error) => {
+    const history = await json(historyRequest(screen)).catch((error) => {
       // Old figures must not pass for the present.
       fill(tiles);
       throw error;

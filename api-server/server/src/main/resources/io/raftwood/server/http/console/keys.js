@@ -1,12 +1,18 @@
-import { curl, json, mayChange, session } from './api.js';
+import { json, mayChange, session } from './api.js';
 import { ofText, toText } from './bytes.js';
-import { button, choice, commands, el, failure, fill } from './dom.js';
+import { button, choice, el, failure, fill, labelled, loading, mark } from './dom.js';
+import { Editor } from './editor.js';
+import { elementFields } from './element.js';
+import { Expiry, Form } from './form.js';
 import { label, level, listing } from './hierarchy.js';
 import { KEY_READ, ObjectView } from './object.js';
-import { NAMES_CHANGED, record } from './record.js';
+import { creation, NAMES_CHANGED, record } from './record.js';
 import { describe, redis, TYPES } from './redis.js';
-import { address, place } from './screen.js';
+import { atRevision, expiring } from './revision.js';
+import { databaseChoice, databaseOf, go, Pane, place, remember } from './screen.js';
+import { commands } from './shell.js';
 import { sizes } from './sizes.js';
+import { COMMANDS } from './types.js';
 
 /** A scan pauses after it has found so many names, and looks at as many in one step. */
 const FOUND = 10_000;
@@ -31,33 +37,25 @@ const TYPE_NAMES = Object.entries(TYPES).map(([type, { name }]) => [type, name])
  * @param {import('./screen.js').Screen} screen
  */
 export function keys(screen) {
-  const { prefix = '', match = '', type = '', db = session.databases[0] ?? '0', by = ':', key } = screen.params;
+  const { prefix = '', match = '', type = '', by = ':', key, sizes: folder } = screen.params;
+  const db = databaseOf(screen);
   const filter = { db, prefix, match, type };
-  const detail = el('section', { class: 'detail', 'aria-label': 'Record' });
+  const here = { ...screen.params, key: undefined, sizes: undefined };
+  const pane = new Pane(screen, 'Choose a key to see its value.');
+  const detail = pane.root;
   const tree = el('div', { class: 'tree' });
-  let chosen = new AbortController();
-  screen.signal.addEventListener('abort', () => chosen.abort());
-  const leave = () => {
-    chosen.abort();
-    chosen = new AbortController();
-    return chosen.signal;
-  };
-  /**
-   * @param {string} name
-   * @param {string} [made] its type, if it is to be made
-   */
-  const open = (name, made) => {
-    history.replaceState(null, '', address('keys', { ...screen.params, key: name }));
-    return show(detail, name, { db, signal: leave() }, made);
+  const open = (/** @type {string} */ name) => {
+    remember('keys', { ...here, key: name });
+    return show(detail, name, { db, signal: pane.next() });
   };
   const deselect = () => {
     tree.querySelector('[aria-current]')?.removeAttribute('aria-current');
-    return leave();
+    return pane.next();
   };
-  const showSizes = (/** @type {string} */ folder) => {
-    // A link to the key that was open must change the address.
-    history.replaceState(null, '', address('keys', { ...filter, by }));
-    return sizes(detail, { db, prefix: folder, separator: by }, deselect());
+  /** @type {(name: string) => unknown} */
+  const showSizes = (name) => {
+    remember('keys', { ...here, sizes: name });
+    return sizes(detail, { db, prefix: name, separator: by }, deselect(), (scope) => showSizes(scope.prefix));
   };
   const measure = session.roles.includes('admin') ? showSizes : undefined;
   const form = searchForm(filter, by, screen.signal);
@@ -67,27 +65,33 @@ export function keys(screen) {
     void search(parent, filter, { by, open, measure, signal: screen.signal });
     void countDatabases(form, { db, signal: screen.signal });
   };
+  const title = el('div', { class: 'title' }, el('h1', {}, 'Keys'));
   if (mayChange('write')) {
-    const begin = () => {
-      deselect();
-      create(detail, prefix, open);
+    const made = async (/** @type {string} */ name) => {
+      const opened = open(name);
+      list();
+      (await opened)?.say(el('p', {}, mark('good', 'Saved')));
     };
-    form.append(button('New key', begin));
+    const begin = () => {
+      const signal = deselect();
+      remember('keys', here);
+      create(detail, filter, (name) => signal.aborted || made(name));
+    };
+    title.append(button('New key', begin));
   }
-  fill(screen.root, el('h1', {}, 'Keys'), form, el('div', { class: 'split' }, tree, detail));
+  const scanned = scanning(filter, '');
+  const equivalents = commands(isOrdered(filter) && ['List strings', listing(prefix, by)], scanned !== undefined && ['List', scanned]);
+  fill(screen.root, title, form, el('div', { class: 'split' }, el('div', {}, tree, equivalents), detail));
   list();
   detail.addEventListener(NAMES_CHANGED, list);
   detail.addEventListener(KEY_READ, (event) => {
     const facts = tree.querySelector('[aria-current] + .facts');
     return facts && label(facts, /** @type {CustomEvent} */ (event).detail);
   });
-  fill(
-    detail,
-    el('p', { class: 'quiet' }, 'Choose a key to see its value.'),
-    commands(curl({ path: '/redis/keys', query: { db, match: pattern(filter), type } }), curl(listing(prefix, by))),
-  );
   if (key !== undefined) {
-    void open(key);
+    void show(detail, key, { db, signal: pane.next() });
+  } else if (folder !== undefined) {
+    void measure?.(folder);
   }
 }
 
@@ -98,7 +102,7 @@ export function keys(screen) {
  */
 function searchForm(filter, by, signal) {
   const text = el('input', { name: 'prefix', size: 11, value: toText(filter.match || filter.prefix) ?? '', placeholder: 'user: or *:cart', autocomplete: 'off' });
-  const db = choice('db', session.databases.map((number) => [number]), filter.db);
+  const db = databaseChoice(filter.db);
   const type = choice('type', [['', 'all'], ...TYPE_NAMES], filter.type);
   const cut = choice('by', [[':'], ['/'], ['.'], ['-'], ['', 'none']], by);
   const total = el('output');
@@ -107,16 +111,14 @@ function searchForm(filter, by, signal) {
     const glob = /[*?[]/.test(bytes) && bytes !== filter.prefix;
     return { db: db.value, prefix: glob ? '' : bytes, match: glob ? bytes : '', type: type.value };
   };
-  const go = (/** @type {Event} */ event) => {
+  const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    // Also if the address stays as it is: the keys may have changed.
-    history.pushState(null, '', address('keys', { ...typed(), by: cut.value }));
-    dispatchEvent(new HashChangeEvent('hashchange'));
+    go('keys', { ...typed(), by: cut.value });
   };
-  [db, type, cut].forEach((select) => select.addEventListener('change', go));
+  [db, type, cut].forEach((select) => select.addEventListener('change', submit));
   return el(
     'form',
-    { class: 'bar', role: 'search', submit: go },
+    { class: 'bar', role: 'search', submit },
     el('label', {}, 'Prefix or pattern ', text),
     el('button', {}, 'Show'),
     el('label', {}, 'Database ', db),
@@ -124,10 +126,7 @@ function searchForm(filter, by, signal) {
     el('label', {}, 'Separator ', cut),
     button('Count', () => count(typed(), total, signal)),
     total,
-    button('Watch changes', () => {
-      const { prefix } = typed();
-      location.hash = address('changes', isOrdered(typed()) ? { prefix } : { source: 'objects', db: db.value, prefix });
-    }),
+    button('Watch changes', () => go('changes', { source: 'objects', ...typed() })),
   );
 }
 
@@ -149,45 +148,59 @@ async function countDatabases(form, options) {
 /**
  * @param {HTMLElement} detail
  * @param {string} key
- * @param {import('./redis.js').Options} options
- * @param {string} [made] its type, if it is to be made
+ * @param {{db: string, signal: AbortSignal}} options
  */
-async function show(detail, key, options, made) {
+async function show(detail, key, options) {
   const { db, signal } = options;
-  fill(detail, el('p', { class: 'quiet' }, 'Loading ...'));
+  fill(detail, loading());
   // Without a leader, a string of database 0 can still be read.
-  const [found] = made
-    ? [{ key, type: made, size: 0, revision: 0 }]
-    : await describe([key], options).catch((error) => (db === '0' ? [] : [error]));
+  const [found] = await describe([key], options).catch((error) => (db === '0' ? [] : [error]));
   if (signal.aborted) {
-    return;
+    return undefined;
   }
   if (db === '0' && (!found || found.type === 'string')) {
-    await record(detail, { key }, signal, made !== undefined);
-  } else if (!found || found instanceof Error) {
-    fill(detail, failure(found ?? 'There is no such key.'));
-  } else {
-    await new ObjectView(detail, found, options).show();
-    detail.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
+    return record(detail, { db, kind: 'key', key }, signal);
   }
+  if (!found || found instanceof Error) {
+    fill(detail, failure(found ?? 'There is no such key.'));
+    return undefined;
+  }
+  const form = await new ObjectView(detail, found, options).show();
+  detail.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
+  return form;
 }
 
 /**
+ * The form for a new key of any type.
+ *
  * @param {HTMLElement} detail
- * @param {string} prefix
- * @param {(name: string, type: string) => unknown} open
+ * @param {Filter} filter
+ * @param {(name: string) => unknown} made
  */
-function create(detail, prefix, open) {
-  const name = el('input', { name: 'key', required: true, value: toText(prefix) ?? '' });
-  const type = choice('made', TYPE_NAMES, 'string');
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    void open(ofText(name.value), type.value);
+function create(detail, { db, prefix, type: listed }, made) {
+  const name = el('input', { name: 'key', required: true, value: toText(prefix) ?? '', autocomplete: 'off' });
+  const type = choice('made', TYPE_NAMES, listed || 'string');
+  const editor = new Editor('', true);
+  const expiry = new Expiry('TTL of the key in seconds', 'ttl');
+  const form = new Form();
+  const key = () => ofText(name.value);
+  const layOut = () => {
+    const { nodes, typed } = elementFields(type.value, editor);
+    const { add } = /** @type {import('./types.js').Type} */ (COMMANDS[type.value]);
+    const seen = () => ({ key: key(), type: type.value, size: 0, revision: 0 });
+    const how =
+      db === '0' && type.value === 'string'
+        ? creation(() => ({ db, kind: 'key', key: key() }), editor, expiry)
+        : atRevision(db, { seen, commands: () => [add(key(), typed()), ...expiring(key(), expiry)] });
+    const fields = [el('div', { class: 'bar' }, labelled('Name', name), labelled('Type', type)), ...nodes, el('div', { class: 'bar' }, expiry.root)];
+    form.show(fields, [{ label: 'Save', ...how, after: () => made(key()) }]);
   };
-  fill(
-    detail,
-    el('form', { class: 'bar', submit }, el('label', {}, 'Name of the new key ', name), el('label', {}, 'Type ', type), el('button', {}, 'Continue')),
-  );
+  type.addEventListener('input', () => {
+    layOut();
+    type.focus();
+  });
+  layOut();
+  fill(detail, el('h2', {}, 'New key'), form.root, form.commands.root);
   name.focus();
 }
 
@@ -206,19 +219,26 @@ function pattern({ prefix, match }) {
 }
 
 /**
- * One step of a scan for those keys that cannot be listed in order.
+ * The request for a step of a scan for those keys that cannot be listed in order, if there are any.
  *
+ * @param {Filter} filter
+ * @param {string} cursor
+ */
+function scanning(filter, cursor) {
+  const type = isOrdered(filter) ? 'object' : filter.type;
+  const query = { db: filter.db, match: pattern(filter), type, count: FOUND, details: false, cursor };
+  return isOrdered(filter) && filter.type ? undefined : { path: '/redis/keys', query };
+}
+
+/**
  * @param {Filter} filter
  * @param {string} cursor
  * @param {AbortSignal} signal
  * @returns {Promise<{keys: {key: string}[], cursor: string | null}>}
  */
 async function scan(filter, cursor, signal) {
-  if (isOrdered(filter) && filter.type) {
-    return { keys: [], cursor: null };
-  }
-  const type = isOrdered(filter) ? 'object' : filter.type;
-  return json({ path: '/redis/keys', query: { db: filter.db, match: pattern(filter), type, count: FOUND, details: false, cursor }, signal });
+  const request = scanning(filter, cursor);
+  return request ? json({ ...request, signal }) : { keys: [], cursor: null };
 }
 
 /**
@@ -230,7 +250,7 @@ async function scan(filter, cursor, signal) {
  * @param {string[]} names those that were found before `cursor`
  */
 async function search(root, filter, how, names = [], cursor = '') {
-  const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Scanning ...');
+  const state = el('p', { class: 'quiet busy', 'aria-live': 'polite' }, 'Scanning ...');
   const enough = names.length + FOUND;
   const { key } = place(location.hash).params;
   // Neither the scan nor the first page of strings has to reach the chosen key.
@@ -266,6 +286,7 @@ async function count(filter, output, signal) {
   const others = (/** @type {string} */ cursor) => scan(filter, cursor, signal);
   let total = 0;
   const say = (/** @type {string} */ end) => fill(output, `${total.toLocaleString('en')} ${end}`);
+  say('...');
   try {
     for (const step of isOrdered(filter) ? [strings, others] : [others]) {
       let cursor = '';

@@ -1,9 +1,14 @@
-import { ask, command, curl, json, mayChange, Refusal, session } from './api.js';
+import { ask, json, mayChange, session } from './api.js';
 import { databases } from './databases.js';
-import { button, commands, el, failure, fill, mark, renew, table } from './dom.js';
+import { button, el, failure, fill, loading, mark, renew, table } from './dom.js';
+import { Refusal } from './errors.js';
+import { equivalent, Form } from './form.js';
 import { planned, progress } from './growth.js';
-import { health, nodeLink, state } from './overview.js';
+import { HEALTH, health, nodeLink, state } from './overview.js';
 import { howToChange, repeatedly } from './screen.js';
+
+const GROUPS = { path: '/admin/groups' };
+const GROWTH = { path: '/admin/growth' };
 
 /**
  * A change of nodes or placement.
@@ -12,7 +17,6 @@ import { howToChange, repeatedly } from './screen.js';
  * @property {string} title
  * @property {string} call below `/admin/`
  * @property {Record<string, string>} query
- * @property {string} words of the `raftwood` command
  */
 
 /**
@@ -25,6 +29,10 @@ export function nodes(screen) {
   const growing = el('div');
   const panel = el('section', { class: 'plan', 'aria-live': 'polite', tabindex: -1 });
   const choose = (/** @type {Change} */ change) => plan(panel, change);
+  /** @type {import('./form.js').Action} */
+  const stop = { label: 'Stop growing', news: 'Stopped', request: () => ({ method: 'POST', path: '/admin/grow/cancel' }) };
+  let grows = false;
+  const form = new Form(() => [['Health', HEALTH], ['Groups', GROUPS], ['Growth', GROWTH], grows && mayChange('admin') && equivalent(stop)]);
   fill(
     screen.root,
     el('h1', {}, 'Nodes and Raft groups'),
@@ -32,19 +40,20 @@ export function nodes(screen) {
     panel,
     live,
     growing,
-    commands(command('admin nodes list'), command('admin groups list'), command('admin nodes add n4 --http HOST:PORT --raft HOST:PORT')),
+    form.root,
+    form.commands.root,
     session.roles.includes('admin') && databases(screen),
   );
   void repeatedly(screen, 2, live, async () => {
     const { signal } = screen;
-    const placed = session.roles.includes('admin') ? await json({ path: '/admin/groups', signal }) : [];
+    const placed = session.roles.includes('admin') ? await json({ ...GROUPS, signal }) : [];
     renew(live, ...tables(await health(signal), placed, choose));
   });
-  const stop = () => ask({ method: 'POST', path: '/admin/grow/cancel' }).catch((error) => fill(panel, failure(error)));
   if (session.roles.includes('admin')) {
     void repeatedly(screen, 2, growing, async () => {
-      const growth = await json({ path: '/admin/growth', signal: screen.signal });
-      const action = growth.steps.length ? button('Stop growing', stop) : button(GROW.title, () => choose(GROW));
+      const growth = await json({ ...GROWTH, signal: screen.signal });
+      grows = growth.steps.length > 0;
+      const action = grows ? form.button(stop) : button(GROW.title, () => choose(GROW));
       renew(growing, progress(growth), mayChange('admin') && el('p', { class: 'bar' }, action));
     });
   }
@@ -112,7 +121,7 @@ function tables(health, placed, choose) {
  * @returns {Change}
  */
 function drain(node) {
-  return { title: `Drain ${node}`, call: 'nodes/drain', query: { node }, words: `admin nodes drain ${node}` };
+  return { title: `Drain ${node}`, call: 'nodes/drain', query: { node } };
 }
 
 /**
@@ -120,7 +129,7 @@ function drain(node) {
  * @returns {Change}
  */
 function undrain(node) {
-  return { title: `Undrain ${node}`, call: 'nodes/undrain', query: { node }, words: `admin nodes undrain ${node}` };
+  return { title: `Undrain ${node}`, call: 'nodes/undrain', query: { node } };
 }
 
 /**
@@ -129,7 +138,7 @@ function undrain(node) {
  * @returns {Change}
  */
 function replace(node, by) {
-  return { title: `Replace ${node} with ${by}`, call: 'nodes/replace', query: { node, by }, words: `admin nodes replace ${node} ${by}` };
+  return { title: `Replace ${node} with ${by}`, call: 'nodes/replace', query: { node, by } };
 }
 
 /**
@@ -138,24 +147,19 @@ function replace(node, by) {
  * @returns {Change}
  */
 function lead(group, node) {
-  return {
-    title: `Make ${node} leader`,
-    call: 'leader/transfer',
-    query: { group, node },
-    words: `admin leader transfer ${group} ${node}`,
-  };
+  return { title: `Make ${node} leader`, call: 'leader/transfer', query: { group, node } };
 }
 
 /** @type {Change} */
-const SPREAD = { title: 'Rebalance replicas', call: 'groups/spread', query: {}, words: 'admin nodes spread' };
+const SPREAD = { title: 'Rebalance replicas', call: 'groups/spread', query: {} };
 
 /** @type {Change} */
-const GROW = { title: 'Grow', call: 'grow', query: {}, words: 'admin grow' };
+const GROW = { title: 'Grow', call: 'grow', query: {} };
 
 const IRREVERSIBLE = '! A split cannot be undone, and transactions cannot span groups.';
 
 /** @type {Change} */
-const BALANCE = { title: 'Rebalance leaders', call: 'leader/balance', query: {}, words: 'admin leader balance' };
+const BALANCE = { title: 'Rebalance leaders', call: 'leader/balance', query: {} };
 
 /**
  * Shows what a change would do, and carries it out on request.
@@ -166,36 +170,32 @@ const BALANCE = { title: 'Rebalance leaders', call: 'leader/balance', query: {},
 async function plan(panel, change) {
   const post = { method: 'POST', path: '/admin/' + change.call, query: change.query };
   const close = button('Cancel', () => fill(panel));
-  const carryOut = async () => {
-    try {
-      if (change.query.force) {
-        await demandSettled();
-      }
-      await ask(post);
-      fill(panel, el('p', { class: 'good' }, `✓ ${change.title}: accepted. The tables below show the progress.`));
-    } catch (error) {
-      fill(panel, failure(error), close);
-    }
+  const preview = { path: '/admin/plan/' + change.call, query: change.query };
+  const form = new Form(() => [['Plan', preview]]);
+  /** @type {import('./form.js').Action} */
+  const apply = {
+    label: 'Apply',
+    news: `${change.title}: accepted. The tables below show the progress.`,
+    request: () => post,
+    send: async (request) => (change.query.force ? demandSettled().then(() => ask(request)) : ask(request)),
+    after: () => title.isConnected && fill(panel, form.message),
   };
   const title = el('h2', {}, change.title);
   // The reader may have chosen another change meanwhile.
-  const show = (/** @type {Node[]} */ ...parts) => title.isConnected && panel.append(...parts);
-  fill(panel, title);
+  const show = (/** @type {Node[]} */ ...parts) => title.isConnected && fill(panel, title, parts);
+  fill(panel, title, loading());
   panel.focus();
   try {
-    const answer = await json({ path: '/admin/plan/' + change.call, query: change.query });
+    const answer = await json(preview);
     const parts = change === GROW ? [...planned(answer), el('p', { class: 'warn' }, IRREVERSIBLE)] : [await moves(answer.groups)];
     if (change.query.force) {
-      show(el('p', { class: 'warn' }, '! Fewer voters tolerate fewer failures. Two voters tolerate none.'));
+      parts.unshift(el('p', { class: 'warn' }, '! Fewer voters tolerate fewer failures. Two voters tolerate none.'));
     }
-    show(
-      ...parts,
-      el('p', { class: 'bar' }, button('Apply', carryOut, 'main'), close),
-      commands(command(change.words), curl(post)),
-    );
+    form.show([], [apply], close);
+    show(...parts, form.root, form.commands.root);
   } catch (error) {
     const noHeir = error instanceof Refusal && /no other node can take.*--force/.test(error.error);
-    const forced = { ...change, query: { ...change.query, force: 'true' }, words: change.words + ' --force' };
+    const forced = { ...change, query: { ...change.query, force: 'true' } };
     show(
       noHeir ? el('p', {}, 'No other node can take its replicas. Add a node first, or continue with fewer voters.') : failure(error),
       el('p', { class: 'bar' }, noHeir && button('Plan with fewer voters', () => plan(panel, forced)), close),
@@ -206,7 +206,7 @@ async function plan(panel, change) {
 /** @param {{name: string, voters: string[]}[]} groups */
 async function moves(groups) {
   /** @type {Placed[]} */
-  const now = await json({ path: '/admin/groups' });
+  const now = await json(GROUPS);
   const rows = groups.map(({ name, voters }) => {
     const before = now.find((group) => group.name === name);
     return [name, before?.wanted.voters.join(', ') ?? '', voters.join(', ')];
@@ -217,7 +217,7 @@ async function moves(groups) {
 /** Force would also override a change that is under way, which the reader has not asked for. */
 async function demandSettled() {
   /** @type {Placed[]} */
-  const placed = await json({ path: '/admin/groups' });
+  const placed = await json(GROUPS);
   if (placed.some(({ settled }) => !settled)) {
     throw new Error('Replicas are still moving. Nothing was changed. Try again later.');
   }

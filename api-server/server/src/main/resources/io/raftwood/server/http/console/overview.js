@@ -1,8 +1,9 @@
-import { command, curl, json } from './api.js';
+import { json } from './api.js';
 import { size } from './bytes.js';
-import { commands, el, failure, fill, mark, renew, table } from './dom.js';
-import { followHistory } from './history.js';
+import { el, failure, fill, mark, renew, table } from './dom.js';
+import { followHistory, historyRequest } from './history.js';
 import { repeatedly } from './screen.js';
+import { commands } from './shell.js';
 
 /**
  * The answer of `/health`.
@@ -37,12 +38,15 @@ import { repeatedly } from './screen.js';
  * @property {Record<string, string>} lacking
  */
 
+/** A node that lives responds at once, also if it hears from no other. */
+export const HEALTH = { path: '/health', patience: 5 };
+
 /**
  * @param {AbortSignal} signal
  * @returns {Promise<Health>}
  */
 export function health(signal) {
-  return json({ path: '/health', signal });
+  return json({ ...HEALTH, signal });
 }
 
 /**
@@ -55,13 +59,8 @@ export function overview(screen) {
   const charts = el('section', { 'aria-label': 'Metrics' });
   const nodes = el('section');
   const elections = el('section');
-  fill(
-    screen.root,
-    live,
-    charts,
-    el('div', { class: 'columns' }, nodes, elections),
-    commands(curl({ path: '/health' }), curl({ path: '/metrics/history' }), command('admin status')),
-  );
+  const known = el('div', {}, charts, el('div', { class: 'columns' }, nodes, elections));
+  fill(screen.root, live, known, commands(['Health', HEALTH], ['Charts', historyRequest(screen)]));
   /** @type {string[]} */
   let members = [];
   followHistory(screen, charts, elections, (node) => members.length === 0 || members.includes(node));
@@ -74,10 +73,11 @@ export function overview(screen) {
       others = now.nodes.filter(({ name }) => name !== now.node).map((node) => nodeLink(node, now));
       renew(live, ...summary(now));
       renew(nodes, ...nodeTable(now));
+      known.hidden = false;
     } catch (error) {
-      fill(nodes);
+      known.hidden = true;
       const links = others.map((link) => link.cloneNode(true));
-      renew(live, failure(error), links.length > 0 && el('p', { class: 'bar' }, 'Open the console of another node:', links));
+      renew(live, el('h1', { class: 'verdict quiet' }, 'State unknown'), failure(error), links.length > 0 && el('p', { class: 'bar' }, 'Open the console of another node:', links));
     }
   });
 }
@@ -108,8 +108,10 @@ export function headline({ summary, mayFail, nodes, groups }) {
 /** @param {Health} health */
 function summary(health) {
   const [kind, text] = headline(health);
+  const leaders = [...new Set(health.groups.flatMap(({ name, leader }) => (name.startsWith('data-') && leader) || []))].sort();
+  const led = leaders.length > 0 && `. ${leaders.length === 1 ? 'Leader' : 'Leaders'}: ${leaders.join(', ')}`;
   return [
-    el('h1', { class: 'verdict ' + kind, 'aria-live': 'polite' }, text),
+    el('h1', { class: 'verdict ' + kind, 'aria-live': 'polite' }, text, led),
     health.zones !== undefined && el('p', {}, health.zones),
     health.alarms.length > 0 &&
       el(

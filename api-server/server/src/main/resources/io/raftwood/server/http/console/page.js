@@ -27,7 +27,7 @@ export async function readPage({ key, type }, order, search, start, options) {
       const page = order.items((await redis([command], options))[0], command, count);
       return page.items.length === 0 && page.next && steps > 0 ? read(page.next, count, steps - 1) : page;
     } catch (error) {
-      if (count > 1 && error instanceof Error && /^ERR .*(too |more than)/.test(error.message)) {
+      if (count > 1 && error instanceof Error && /too |more than/i.test(error.message)) {
         return read(cursor, Math.ceil(count / 10), steps);
       }
       throw error;

@@ -1,7 +1,15 @@
-import { ask, command, curl, json, mayChange, session } from './api.js';
+import { json, mayChange, session } from './api.js';
 import { ofText } from './bytes.js';
-import { button, commands, el, failure, fill, mark, table } from './dom.js';
+import { el, failure, fill, labelled, loading, mark, table } from './dom.js';
+import { equivalent, Form } from './form.js';
 import { howToChange } from './screen.js';
+import { commands } from './shell.js';
+
+/** @typedef {import('./form.js').Action} Action */
+
+const USERS = { path: '/admin/users' };
+const STATUS = { path: '/admin/status' };
+const BACKUP = { path: '/admin/backup/status' };
 
 const DAY_MILLIS = 86_400_000;
 
@@ -10,37 +18,25 @@ const DAY_MILLIS = 86_400_000;
  *
  * @param {import('./screen.js').Screen} screen
  */
-export function people(screen) {
-  const users = el('div');
-  const certificate = el('div');
-  const backup = el('div');
+export function people({ root, signal }) {
+  /** @type {(request: import('./api.js').Request, show: (answer: any) => HTMLElement) => HTMLElement} */
+  const loaded = (request, show) => {
+    const place = el('div', {}, loading());
+    void json({ ...request, signal }).then(show).catch(failure).then((shown) => fill(place, shown));
+    return place;
+  };
   fill(
-    screen.root,
+    root,
     el('h1', {}, 'Users, certificates, backups'),
     el('h2', {}, 'Users'),
-    users,
-    commands(
-      command('user list'),
-      command('user add NAME --role read,write'),
-      command('user confine NAME --databases 1,2'),
-      curl({ method: 'POST', path: '/admin/users/put', query: { name: 'NAME', roles: 'read,write' } }, '@password'),
-    ),
+    users(signal),
     el('h2', {}, 'Certificates'),
-    certificate,
-    commands('raftwood cluster show DIRECTORY', 'raftwood cluster renew DIRECTORY'),
+    loaded(STATUS, certificates),
     el('h2', {}, 'Backups'),
-    backup,
-    el('p', {}, 'Use the command line to take and restore backups. A backup can run at any time.'),
-    el('pre', {}, command('backup save today.backup')),
-    el('pre', {}, 'raftwood backup inspect today.backup'),
+    loaded(BACKUP, schedule),
+    el('p', {}, 'Take a backup at any time with ', el('code', {}, 'raftwood backup save'), '.'),
+    commands(['Certificates', STATUS], ['Backups', BACKUP]),
   );
-  void list(users);
-  json({ path: '/admin/status', signal: screen.signal })
-    .then((status) => fill(certificate, certificates(status)))
-    .catch((error) => fill(certificate, failure(error)));
-  json({ path: '/admin/backup/status', signal: screen.signal })
-    .then((status) => fill(backup, schedule(status)))
-    .catch((error) => fill(backup, failure(error)));
 }
 
 /** @param {{completed?: string, due?: string, overdue: boolean}} status */
@@ -65,71 +61,68 @@ function expiry(end) {
   return mark(days > 30 ? 'good' : 'bad', `${end.slice(0, 10)}, ${days < 0 ? 'expired' : `in ${days} days`}`);
 }
 
-/**
- * @param {HTMLElement} root
- * @param {unknown} [refusal] of the last change
- */
-async function list(root, refusal) {
+/** @param {AbortSignal} signal */
+function users(signal) {
   const changes = mayChange('admin');
-  /** @param {import('./api.js').Request} request */
-  const make = (request) =>
-    ask(request).then(
-      () => list(root),
-      (error) => list(root, error),
-    );
-  const remove = (/** @type {string} */ name) =>
-    confirm(`Remove the user ${name}?`) &&
-    make({ method: 'POST', path: '/admin/users/remove', query: { name } });
-  try {
-    /** @type {{name: string, roles: string[], databases?: number[], channels?: string[], oldPassword?: object}[]} */
-    const users = await json({ path: '/admin/users' });
-    const rows = users.map(({ name, roles, databases, channels, oldPassword }) => [
-      name,
-      roles.join(', '),
-      databases?.join(', ') ?? 'all',
-      channels ? channels.join(', ') || 'none' : databases ? 'default' : 'all',
-      oldPassword ? 'new and old' : 'one',
-      ...(changes ? [button(`Remove ${name}`, () => remove(name), 'danger')] : []),
-    ]);
-    fill(
-      root,
-      refusal !== undefined && failure(refusal),
-      table(['Name', 'Roles', 'Databases', 'Channels', 'Passwords', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
-      !session.user && el('p', { class: 'quiet' }, 'Authentication is off until auth.enabled is set on the nodes.'),
-      changes && addition(make),
-      howToChange('admin', 'add or remove users'),
-    );
-  } catch (error) {
-    fill(root, failure(error));
+  const live = el('div', {}, loading());
+  /** @type {Action[]} */
+  let removals = [];
+  const form = new Form(() => [['List', USERS], ...removals.map(equivalent)]);
+  /** @type {(user: {name: string}) => Action} */
+  const removal = ({ name }) => ({
+    label: `Remove ${name}`,
+    question: `Remove the user ${name}?`,
+    news: 'Removed',
+    request: () => ({ method: 'POST', path: '/admin/users/remove', query: { name } }),
+    after: list,
+  });
+  const list = async () => {
+    try {
+      /** @type {{name: string, roles: string[], databases?: number[], channels?: string[], oldPassword?: object}[]} */
+      const all = await json({ ...USERS, signal });
+      removals = changes ? all.map(removal) : [];
+      const rows = all.map(({ name, roles, databases, channels, oldPassword }) => [
+        name,
+        roles.join(', '),
+        databases?.join(', ') ?? 'all',
+        channels ? channels.join(', ') || 'none' : databases ? 'default' : 'all',
+        oldPassword ? 'new and old' : 'one',
+        ...(changes ? [form.button(removal({ name }))] : []),
+      ]);
+      fill(live, table(['Name', 'Roles', 'Databases', 'Channels', 'Passwords', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'));
+      form.commands.update();
+    } catch (error) {
+      fill(live, failure(error));
+    }
+  };
+  if (changes) {
+    offerAddition(form, list);
   }
+  void list();
+  const open = !session.user && el('p', { class: 'quiet' }, 'Authentication is off until auth.enabled is set on the nodes.');
+  return [live, open, form.root, howToChange('admin', 'add or remove users'), form.commands.root];
 }
 
 /**
- * @param {(request: import('./api.js').Request) => unknown} make
+ * @param {Form} form
+ * @param {() => Promise<void>} list
  */
-function addition(make) {
+function offerAddition(form, list) {
   const name = el('input', { name: 'name', required: true, autocomplete: 'off' });
   const password = el('input', { type: 'password', required: true, autocomplete: 'new-password' });
-  const databases = el('input', { name: 'databases', placeholder: 'all', title: 'For example 1,2', autocomplete: 'off' });
-  const roles = ['read', 'write', 'admin'].map((role) => ({
-    role,
-    box: el('input', { type: 'checkbox', checked: role !== 'admin' }),
-  }));
-  const chosen = () => roles.filter(({ box }) => box.checked).map(({ role }) => role);
-  return el(
-    'form',
-    {
-      class: 'bar',
-      submit: (event) => {
-        event.preventDefault();
-        const query = { name: ofText(name.value), roles: chosen().join(','), databases: ofText(databases.value.trim().split(/[ ,]+/).join(',')) };
-        make({ method: 'POST', path: '/admin/users/put', query, body: password.value });
-      },
-    },
-    el('label', {}, 'New user ', name),
-    el('label', {}, 'Password ', password),
-    roles.map(({ role, box }) => el('label', {}, box, ' ' + role)),
-    el('label', {}, 'Databases ', databases),
-    el('button', { class: 'main' }, 'Add'),
+  const databases = el('input', { name: 'databases', size: 8, placeholder: 'all', title: 'For example 1,2', autocomplete: 'off' });
+  const boxes = ['read', 'write', 'admin'].map((role) => el('input', { type: 'checkbox', value: role, checked: role !== 'admin' }));
+  const request = () => {
+    const roles = boxes.filter((box) => box.checked).map((box) => box.value).join(',');
+    const query = { name: ofText(name.value), roles, databases: ofText(databases.value.trim().split(/[ ,]+/).join(',')) };
+    return name.value ? { method: 'POST', path: '/admin/users/put', query, body: ofText(password.value), file: 'password' } : undefined;
+  };
+  const after = () => {
+    form.root.reset();
+    return list();
+  };
+  form.show(
+    [labelled('New user', name), labelled('Password', password), ...boxes.map((box) => el('label', {}, box, ' ' + box.value)), labelled('Databases', databases)],
+    [{ label: 'Add', news: 'Added', request, after }],
   );
 }

@@ -1,319 +1,243 @@
-import { ask, curl, mayChange, Refusal, session } from './api.js';
-import { beginning, indented, ofArray, ofHex, ofText, shown, size, toArray, toHex, toText } from './bytes.js';
-import { button, commands, el, failure, fill, mark } from './dom.js';
+import { ask, json, mayChange, results, transaction, treeQuery } from './api.js';
+import { clipped, ofText, size } from './bytes.js';
+import { el, failure, fill, loading } from './dom.js';
+import { download, Editor } from './editor.js';
+import { CONFLICT, Refusal, TAKEN } from './errors.js';
+import { Expiry, Form } from './form.js';
 import { howToChange } from './screen.js';
 import { expires } from './time.js';
+
+/** @typedef {import('./api.js').Request} Request */
+/** @typedef {Pick<import('./form.js').Action, 'request' | 'send'>} Change */
 
 /** The event at a record's element when it was made or deleted, so that lists can follow. */
 export const NAMES_CHANGED = 'names-changed';
 
+/** The same when it was saved. */
+export const VALUE_CHANGED = 'value-changed';
+
 /**
- * A key, or a field of a hash.
+ * A key, a record of a table, or an entry of a tree.
  *
- * @typedef {object} Name
+ * @typedef {object} Place
+ * @property {string} db
+ * @property {keyof typeof KINDS} kind
+ * @property {string} [tb] the table or tree
  * @property {string} key
- * @property {string} [tb] the hash
  */
 
 /**
  * What is stored.
  *
  * @typedef {object} Found
- * @property {string | undefined} value undefined: it is hidden
- * @property {string} version `0`: there is none yet
- * @property {string} ttl seconds left; empty: it never expires
+ * @property {string} value
+ * @property {string} version
+ * @property {string} [tag] the revision as an ETag; a node in strict mode tells none
+ * @property {number} [ttl]
  */
 
-/** @typedef {Record<string, string | boolean | undefined>} Options further parameters of a write */
-
-/** Beyond this a value is shown in part, and replaced by files only. */
-const EDITED_BYTES = 256 * 1024;
-
-/** @type {Record<'text' | 'JSON' | 'hex', {show: (value: string) => string | undefined, read: (text: string) => string | undefined}>} */
-const FORMS = {
-  text: { show: toText, read: ofText },
-  JSON: {
-    show: (value) => (/^\s*[[{]/.test(value) ? indented(toText(value) ?? '') : undefined),
-    read: (text) => (indented(text) === undefined ? undefined : ofText(text)),
-  },
-  hex: { show: toHex, read: ofHex },
+/** The calls for each kind of record, and what its name and its value are called. */
+export const KINDS = {
+  key: { named: 'Key', valued: 'Value', exist: 'exist', get: 'get', put: 'put', del: 'del' },
+  hash: { named: 'Field', valued: 'Value', exist: 'hexist', get: 'hget', put: 'hset', del: 'hdel' },
+  set: { named: 'Member', valued: '', exist: 'sismember', get: 'sismember', put: 'sadd', del: 'srem' },
+  zset: { named: 'Member', valued: 'Score', exist: 'zismember', get: 'zscore', put: 'zadd', del: 'zrem' },
+  tree: { named: 'Key', valued: 'Value', exist: 'dt/get', get: 'dt/get', put: 'dt/put', del: 'dt/delete' },
 };
 
+/** A longer member of a sorted set might not fit in the request line. */
+const PARAMETER_BYTES = 4000;
+
 /**
- * Shows a record and lets it be changed.
+ * The parameters that name a record; `body` stands for the request's body.
  *
- * @param {HTMLElement} root
- * @param {Name} name
- * @param {AbortSignal} signal
- * @param {boolean} [absent] whether it is to be made
- * @param {HTMLElement} [news] what has just happened to it
+ * @param {Place} place
  */
-export async function record(root, name, signal, absent = false, news) {
-  const waiting = el('p', { class: 'quiet' }, 'Loading ...');
-  fill(root, waiting);
-  // The reader may have chosen another record meanwhile.
-  const show = (/** @type {import('./dom.js').Child[]} */ ...parts) => waiting.isConnected && fill(root, ...parts);
-  try {
-    const found = absent ? { value: '', version: '0', ttl: '' } : await load(name, signal);
-    show(...view(root, name, found, signal, news));
-    // On a narrow screen it stands below the list.
-    root.querySelector('textarea')?.scrollIntoView({ block: 'nearest' });
-  } catch (error) {
-    show(heading(name), news, failure(error));
+function naming({ kind, tb, key }) {
+  const inBody = kind === 'set' || (kind === 'zset' && key.length > PARAMETER_BYTES);
+  return { [kind === 'tree' ? 'tree_id' : 'tb']: tb, [inBody ? 'body' : 'key']: key };
+}
+
+/**
+ * The parameters that store what a form shows.
+ *
+ * @param {Place} place
+ * @param {Editor} editor
+ * @param {Expiry} expiry
+ */
+function storing({ kind }, editor, expiry) {
+  const value = editor.value();
+  if (kind === 'tree') {
+    return { value };
   }
+  if (kind === 'zset' && !/^-?\d{1,19}$/.test(value.trim())) {
+    throw new Error('The score is a whole number.');
+  }
+  if (kind === 'hash' && value === '') {
+    throw new Error('A hash field cannot be empty.');
+  }
+  const seconds = expiry.typed();
+  const content = kind === 'zset' ? { score: value.trim() } : kind === 'set' ? {} : { body: value, 'allow-empty': value === '' || undefined };
+  return { ...content, 'expires-in': seconds || undefined, 'keep-ttl': seconds === undefined || undefined };
 }
 
 /**
- * @param {Name} name
- * @param {string} key
- * @param {string} field
+ * @param {Place} place
+ * @param {string} name of the endpoint
+ * @param {Request['query']} [parameters]
+ * @returns {Request}
  */
-function path({ tb }, key, field) {
-  return '/' + (tb === undefined ? key : field);
+function call(place, name, parameters) {
+  /** @type {NonNullable<Request['query']>} */
+  const { body, ...query } = { ...naming(place), ...parameters };
+  return { method: 'POST', db: place.db, path: '/' + name, query, body: body === undefined ? body : String(body) };
 }
 
 /**
- * @param {Name} name
+ * @param {Place} place
+ * @returns {Request}
+ */
+function reading(place) {
+  const request = call(place, KINDS[place.kind].get, { consistency: 'lease' });
+  return place.kind === 'tree' ? treeQuery(place.db, 'get', naming(place)) : { ...request, method: request.body ? 'POST' : 'GET', reads: true };
+}
+
+/**
+ * @param {Place} place
  * @param {AbortSignal} signal
  * @returns {Promise<Found>}
  */
-async function load(name, signal) {
-  const read = session.hidden ? path(name, 'exist', 'hexist') : path(name, 'get', 'hget');
-  const answer = await ask({ path: read, query: { ...name, consistency: 'lease' }, signal });
-  return {
-    value: session.hidden ? undefined : ofArray(new Uint8Array(await answer.arrayBuffer())),
-    version: answer.headers.get('Version') ?? '0',
-    ttl: answer.headers.get('Ttl') ?? '',
-  };
-}
-
-/** @param {Name} name */
-function heading({ key, tb }) {
-  return el('h2', { class: 'name' }, tb === undefined ? '' : `${tb} › `, shown(key));
-}
-
-/**
- * @param {HTMLElement} root
- * @param {Name} name
- * @param {Found} found
- * @param {AbortSignal} signal
- * @param {HTMLElement} [news]
- */
-function view(root, name, found, signal, news) {
-  const { value, version, ttl } = found;
-  const get = { path: path(name, 'get', 'hget'), query: { ...name } };
-  const facts = [
-    version === '0' ? 'new' : `version ${version}`,
-    value !== undefined && size(value.length),
-    expires(ttl ? Number(ttl) : undefined),
-  ];
-  const parts = [heading(name), el('p', { class: 'quiet' }, facts.filter(Boolean).join(', '))];
-  if (value === undefined) {
-    return [...parts, el('p', {}, 'Values are hidden.'), commands(curl(get))];
+async function load(place, signal) {
+  const request = { ...reading(place), signal };
+  if (place.kind === 'tree') {
+    const { data, version } = await json(request);
+    if (data === null) {
+      throw new Refusal(404, 'not-found', false);
+    }
+    return { value: ofText(data), version: String(version) };
   }
-  const message = el('div', { 'aria-live': 'polite' }, news);
-  const editor = new Editor(value, mayChange('write'));
-  parts.push(editor.root);
-  if (!mayChange('write')) {
-    return [...parts, el('p', {}, download(name, value)), howToChange('write', 'change or delete it'), commands(curl(get))];
-  }
-  const expiry = el('input', { name: 'ttl', value: ttl, inputmode: 'numeric', size: 8 });
-  const typed = () => ({ 'expires-in': expiry.value.trim().replace(/^0+$/, '') || undefined });
-  const chosen = () => (version !== '0' && expiry.value.trim() === ttl ? { 'keep-ttl': true } : typed());
-  /** @param {Options} options */
-  const put = (options) => ({
-    method: 'PUT',
-    path: path(name, 'put', 'hset'),
-    query: { ...name, ver: version === '0' ? undefined : version, ...options },
-  });
-  const del = { method: 'POST', path: path(name, 'del', 'hdel'), query: { ...name, ver: version } };
-  /**
-   * @param {() => Promise<unknown>} change
-   * @param {() => unknown} then
-   */
-  const make = async (change, then) => {
-    try {
-      await change();
-    } catch (error) {
-      fill(message, failure(error));
-      return;
-    }
-    if (message.isConnected) {
-      then();
-    }
-  };
-  // A record that was made anew can have the same version. If it cannot be read, the change says why.
-  const requireUnchanged = async () => {
-    const now = await load(name, signal).catch(() => found);
-    if (now.value !== undefined && now.value !== value) {
-      throw new Refusal(409, 'version-conflict', true);
-    }
-  };
-  const write = async () => {
-    const body = await editor.value();
-    if (body === '' && name.tb !== undefined) {
-      throw new Error('A hash field cannot be empty.');
-    }
-    const empty = { 'allow-empty': body === '' || undefined };
-    if (version === '0') {
-      return create(name, body, { ...typed(), ...empty });
-    }
-    await requireUnchanged();
-    return ask({ ...put({ ...chosen(), ...empty }), body: toArray(body) });
-  };
-  const saved = () => {
-    void record(root, name, signal, false, mark('good', 'Saved'));
-    if (version === '0') {
-      root.dispatchEvent(new Event(NAMES_CHANGED));
-    }
-  };
-  const save = () => make(write, saved);
-  const deleted = () => {
-    fill(root, heading(name), mark('good', 'Deleted'));
-    root.dispatchEvent(new Event(NAMES_CHANGED));
-  };
-  const remove = () => confirm(`Delete ${shown(name.key)}?`) && make(() => requireUnchanged().then(() => ask(del)), deleted);
-  return [
-    ...parts,
-    el(
-      'div',
-      { class: 'bar' },
-      el('label', {}, 'TTL in seconds ', expiry),
-      el('label', {}, 'Value from a file ', editor.file),
-    ),
-    el(
-      'div',
-      { class: 'bar' },
-      button('Save', save, 'main'),
-      version !== '0' && button('Delete', remove, 'danger'),
-      download(name, value),
-    ),
-    message,
-    commands(curl(get), curl(put(chosen()), '@value'), curl(del)),
-  ];
+  const { headers, body } = await ask(request);
+  return { value: body, version: headers.get('Version') ?? '', tag: headers.get('ETag') ?? undefined, ttl: Number(headers.get('Ttl')) || undefined };
 }
 
 /**
  * Stores a record that must not exist yet.
  *
- * @param {Name} name
- * @param {string} value
- * @param {Options} options
+ * @param {() => Place} typed
+ * @param {Editor} editor
+ * @param {Expiry} expiry
+ * @returns {Change}
  */
-async function create({ key, tb }, value, options) {
-  const [exist, put] = tb === undefined ? ['exist', 'put'] : ['hexist', 'hset'];
-  const named = { tb, key64: btoa(key) };
-  const lines = [
-    { 'if-not': exist, ...named },
-    { then: put, ...named, body64: btoa(value), ...options },
-    { else: exist, ...named },
-  ];
-  const body = lines.map((line) => JSON.stringify(line)).join('\n');
-  const answer = await (await ask({ method: 'POST', path: '/txn', body })).text();
-  const [{ branch }, { error }] = answer.split('\n', 2).map((line) => JSON.parse(line));
-  if (branch !== 'then') {
-    throw new Error(
-      error === 'wrong-kind'
-        ? 'A Redis object, such as a hash, has this name.'
-        : 'It already exists. Open it to change it.',
-    );
-  }
+export function creation(typed, editor, expiry) {
+  const request = () => {
+    const place = typed();
+    const { exist, put } = KINDS[place.kind];
+    const named = naming(place);
+    const why = place.kind === 'key' ? [{ else: exist, ...named }] : [];
+    return transaction(place.db, [{ 'if-not': exist, ...named }, { then: put, ...named, ...storing(place, editor, expiry), 'keep-ttl': undefined }, ...why]);
+  };
+  const send = async (/** @type {Request} */ made) => {
+    const [{ branch }, why] = await results(made);
+    if (branch !== 'then') {
+      throw new Error(why?.error === 'wrong-kind' ? 'A Redis object, such as a hash, has this name.' : TAKEN);
+    }
+  };
+  return { request, send };
 }
 
 /**
- * @param {Name} name
- * @param {string} value
+ * A write that takes effect only if the record is as it was found.
+ *
+ * @param {Place} place
+ * @param {Found} found
+ * @param {string} name of the endpoint
+ * @param {() => Request['query']} parameters
+ * @param {AbortSignal} signal
+ * @returns {Change}
  */
-export function download({ key }, value) {
-  const link = el('a', { href: '#', download: shown(key).replace(/[^\w.-]+/g, '_') || 'value' }, 'Download');
-  link.addEventListener('click', () => {
-    // With a type, no browser takes the value for a page and runs it.
-    const url = URL.createObjectURL(new Blob([toArray(value)], { type: 'application/octet-stream' }));
-    link.href = url;
-    setTimeout(() => URL.revokeObjectURL(url), 10_000);
-  });
-  return link;
+function unlessChanged(place, found, name, parameters, signal) {
+  if (place.kind === 'tree') {
+    const named = naming(place);
+    return {
+      request: () => transaction(place.db, [{ if: 'dt/get', ...named, ver: found.version }, { then: name, ...named, ...parameters() }]),
+      send: async (request) => (await results(request))[0].branch === 'then' || Promise.reject(new Error(CONFLICT)),
+    };
+  }
+  // A node of release 1.3.0 behind the same proxy would ignore the header, but not the version.
+  const request = () => ({ ...call(place, name, { ...parameters(), ver: found.version }), ...(found.tag && { headers: { 'If-Match': found.tag } }) });
+  /** @type {(made: Request) => Promise<unknown>} */
+  const send = async (made) => {
+    // A record that was made anew can have the same version. If it cannot be read, the write says why.
+    if (!found.tag && (await load(place, signal).catch(() => found)).value !== found.value) {
+      throw new Error(CONFLICT);
+    }
+    return ask(made).catch((error) => {
+      if (!found.tag || !(error instanceof Refusal && error.error.startsWith('level-too-low'))) {
+        throw error;
+      }
+      // Until an upgrade is finished, only versions can guard a write.
+      found.tag = undefined;
+      return send({ ...request(), id: made.id });
+    });
+  };
+  return { request, send };
 }
 
-/** A value in one of its forms. A form is offered only if it shows every byte. */
-export class Editor {
-  /**
-   * @param {string} value
-   * @param {boolean} writable
-   */
-  constructor(value, writable) {
-    const whole = value.length <= EDITED_BYTES;
-    this.stored = value;
-    this.part = beginning(value, EDITED_BYTES);
-    this.area = el('textarea', {
-      'aria-label': 'Value',
-      rows: 9,
-      spellcheck: 'false',
-      readonly: !(writable && whole),
-      input: () => (this.edited = true),
-    });
-    this.edited = false;
-    this.file = el('input', { type: 'file' });
-    const forms = /** @type {(keyof typeof FORMS)[]} */ (['JSON', 'text', 'hex']);
-    const possible = forms.filter((form) => this.shows(form));
-    this.form = possible[0] ?? 'hex';
-    this.choice = el(
-      'select',
-      { 'aria-label': 'Format', change: () => this.turn() },
-      possible.map((form) => el('option', { selected: form === this.form }, form)),
+/**
+ * A member's place in its sorted set, if the cluster can tell.
+ *
+ * @param {Place} place
+ * @param {AbortSignal} signal
+ */
+async function rank(place, signal) {
+  const answer = place.kind === 'zset' && (await ask({ ...call(place, 'zrank'), reads: true, signal }).catch(() => undefined));
+  return answer && `rank ${Number(answer.body).toLocaleString('en')} from the lowest`;
+}
+
+/**
+ * Shows a record and lets it be changed.
+ *
+ * @param {HTMLElement} root
+ * @param {Place} place
+ * @param {AbortSignal} signal aborted when the reader chooses something else
+ */
+export async function record(root, place, signal) {
+  const { valued, put, del } = KINDS[place.kind];
+  const changes = mayChange('write');
+  const facts = el('div', { class: 'quiet facts' }, loading());
+  const form = new Form(() => [['Read', reading(place)]]);
+  const show = async () => {
+    const [found, ranked] = await Promise.all([load(place, signal), rank(place, signal)]);
+    const editor = new Editor(found.value, changes);
+    const expiry = new Expiry('TTL in seconds', 'ttl', found.ttl);
+    const expiring = place.kind !== 'tree';
+    const known = [`version ${found.version}`, valued === 'Value' && size(found.value.length), ranked, expiring && expires(found.ttl)];
+    fill(facts, el('p', {}, known.filter(Boolean).join(', ')));
+    const save = { label: 'Save', ...unlessChanged(place, found, put, () => storing(place, editor, expiry), signal), after: saved };
+    const question = `Delete ${clipped(place.key, 200)}?`;
+    const remove = { label: 'Delete', question, news: 'Deleted', ...unlessChanged(place, found, del, () => ({}), signal), after: deleted };
+    form.show(
+      [valued !== '' && editor.field(valued), changes && expiring && el('div', { class: 'bar' }, expiry.root)],
+      changes ? [save, remove] : [],
+      valued !== 'Score' && download(place.key, valued ? found.value : place.key),
     );
-    this.root = el(
-      'div',
-      { class: 'value' },
-      el('div', { class: 'bar' }, el('label', {}, 'Format ', this.choice)),
-      this.area,
-      !whole && el('p', { class: 'quiet' }, `The first ${size(EDITED_BYTES)} of ${size(value.length)}.`),
-    );
-    this.shows(this.form);
-  }
-
-  /**
-   * Shows the value in a form; false if the page would lose some of it, such as a CR or a NUL.
-   *
-   * @param {keyof typeof FORMS} form
-   */
-  shows(form) {
-    const text = FORMS[form].show(this.part);
-    this.area.value = text ?? '';
-    return text !== undefined && this.area.value === text && !text.includes('\0');
-  }
-
-  /** Goes over to the chosen form, with what was typed. */
-  turn() {
-    const typed = this.edited ? FORMS[this.form].read(this.area.value) : this.part;
-    const next = /** @type {keyof typeof FORMS} */ (this.choice.value);
-    const before = this.area.value;
-    this.part = typed ?? this.part;
-    if (typed !== undefined && this.shows(next)) {
-      this.form = next;
-    } else {
-      this.area.value = before;
-      this.choice.value = this.form;
-    }
-  }
-
-  /**
-   * The bytes to store.
-   *
-   * @returns {Promise<string>}
-   */
-  async value() {
-    const file = this.file.files?.[0];
-    if (file) {
-      return ofArray(new Uint8Array(await file.arrayBuffer()));
-    }
-    if (!this.edited) {
-      return this.stored;
-    }
-    const bytes = FORMS[this.form].read(this.area.value);
-    if (bytes === undefined) {
-      throw new Error(`This is not valid ${this.form}.`);
-    }
-    return bytes;
-  }
+  };
+  const failed = (/** @type {unknown} */ error) => {
+    fill(facts, failure(error));
+    form.show([], []);
+  };
+  const saved = () => {
+    root.dispatchEvent(new Event(VALUE_CHANGED));
+    return show().catch(failed);
+  };
+  const deleted = () => {
+    fill(facts);
+    form.show([], []);
+    root.dispatchEvent(new Event(NAMES_CHANGED));
+  };
+  fill(root, el('h2', { class: 'name' }, clipped(place.key, 1000)), facts, form.root, howToChange('write', 'change or delete it'), form.commands.root);
+  await show().catch(failed);
+  // On a narrow screen it stands below the list.
+  form.root.scrollIntoView({ block: 'nearest' });
+  return form;
 }

@@ -1,5 +1,8 @@
-import { ask, json } from './api.js';
-import { ofArray, shown, size, toArray } from './bytes.js';
+import { json, open, unanswered } from './api.js';
+import { ofText, shown, size } from './bytes.js';
+import { ofReply } from './errors.js';
+
+/** @typedef {import('./api.js').Request} Request */
 
 /**
  * A reply in RESP2. Strings are byte strings.
@@ -22,7 +25,7 @@ import { ofArray, shown, size, toArray } from './bytes.js';
 /**
  * @typedef {object} Options
  * @property {string} db
- * @property {AbortSignal} signal
+ * @property {AbortSignal} [signal]
  * @property {boolean} [changes] absent: the node refuses whatever would change something
  * @property {number} [revision]
  */
@@ -42,6 +45,9 @@ export const TYPES = {
 /** Well below what one request may describe. */
 const DESCRIBED_BYTES = 512 * 1024;
 
+/** Below this, commands are sent as lines that people can read. A node takes 64 KiB in a line. */
+const INLINE_BYTES = 15_000;
+
 /** A reply such as `OK`. */
 export class Status {
   /** @param {string} text */
@@ -52,16 +58,20 @@ export class Status {
 
 /** The bytes of a response as they arrive. */
 class Input {
-  /** @param {Response} response */
-  constructor(response) {
-    this.reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
+  /**
+   * @param {Request} request
+   * @param {() => Promise<string | undefined>} next
+   */
+  constructor(request, next) {
+    this.request = request;
+    this.next = next;
     this.bytes = '';
   }
 
   async more() {
-    const { value } = await this.reader.read();
-    this.bytes += value ? ofArray(value) : '';
-    return value !== undefined;
+    const part = await this.next();
+    this.bytes += part ?? '';
+    return part !== undefined;
   }
 
   /**
@@ -72,7 +82,7 @@ class Input {
   async take(count) {
     while (count === undefined ? !this.bytes.includes('\r\n') : this.bytes.length < count + 2) {
       if (!(await this.more())) {
-        throw new Error('The connection was closed.');
+        throw unanswered(this.request, 'The connection was closed.');
       }
     }
     const taken = this.bytes.slice(0, count ?? this.bytes.indexOf('\r\n'));
@@ -105,25 +115,35 @@ class Input {
 }
 
 /**
- * The replies to `commands` as they arrive.
+ * The request that runs `commands`.
  *
  * @param {string | string[][]} commands lines as somebody typed them, or the arguments of each
  * @param {Options} options
+ * @returns {Request}
+ */
+export function running(commands, { db, signal, changes, revision }) {
+  const body = typeof commands === 'string' ? commands : encoded(commands);
+  return { method: 'POST', path: '/redis', query: { db, readonly: !changes || undefined, revision }, body, signal, reads: !changes, unkeyed: true };
+}
+
+/** @param {string[][]} commands */
+function encoded(commands) {
+  if (commands.flat().reduce((sum, word) => sum + word.length + 1, 0) < INLINE_BYTES) {
+    return commands.map((words) => words.map((word) => (/^[\w:*+.$-]+$/.test(word) ? word : ofText(inQuotes(word)))).join(' ')).join('\n');
+  }
+  return commands.map((words) => `*${words.length}\r\n` + words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')).join('');
+}
+
+/**
+ * The replies to a request as they arrive.
+ *
+ * @param {Request} request
  * @returns {AsyncGenerator<Reply>}
  */
-export async function* replies(commands, { db, signal, changes, revision }) {
-  const encoded = (/** @type {string[]} */ words) =>
-    `*${words.length}\r\n` + words.map((word) => `$${word.length}\r\n${word}\r\n`).join('');
-  const body = toArray(typeof commands === 'string' ? commands : commands.map(encoded).join(''));
-  const query = { db, readonly: !changes, revision };
-  const input = new Input(await ask({ method: 'POST', path: '/redis', query, body, signal, reads: !changes, unkeyed: true }));
-  try {
-    while (input.bytes || (await input.more())) {
-      yield await input.reply();
-    }
-  } catch (error) {
-    const unknown = changes ? ' The outcome is unknown. Check whether the change took effect before you retry.' : '';
-    throw signal.aborted ? error : new Error('The connection was closed.' + unknown);
+export async function* replies(request) {
+  const input = new Input(request, (await open(request)).next);
+  while (input.bytes || (await input.more())) {
+    yield await input.reply();
   }
 }
 
@@ -135,29 +155,16 @@ export async function* replies(commands, { db, signal, changes, revision }) {
  * @returns {Promise<any[]>}
  */
 export async function redis(commands, options) {
+  const request = running(commands, options);
   const all = [];
-  for await (const reply of replies(commands, options)) {
+  for await (const reply of replies(request)) {
     all.push(reply);
   }
   const error = all.flat().find((reply) => reply instanceof Error);
-  if (error || all.length < commands.length) {
-    throw error ?? new Error('The connection was closed.');
+  if (error instanceof Error || all.length < commands.length) {
+    throw error instanceof Error ? ofReply(error.message) : unanswered(request, 'The connection was closed.');
   }
   return all;
-}
-
-/**
- * Runs `commands` as one transaction, if `key` still has `revision`.
- *
- * @param {string} key
- * @param {number} revision 0: it does not exist
- * @param {string[][]} commands
- * @param {Options} options
- * @returns {Promise<any[] | null>} their replies; null if the key has changed
- */
-export async function unlessChanged(key, revision, commands, options) {
-  const all = await redis([['WATCH', key], ['MULTI'], ...commands, ['EXEC']], { ...options, changes: true, revision });
-  return all.pop();
 }
 
 /**

@@ -1,6 +1,6 @@
 import { session } from './api.js';
 import { quoted, unquoted } from './bytes.js';
-import { el, failure } from './dom.js';
+import { choice, el, failure, fill, loading } from './dom.js';
 
 /**
  * What a screen gets when it is shown.
@@ -15,11 +15,48 @@ import { el, failure } from './dom.js';
  * The address of a screen.
  *
  * @param {string} name
- * @param {Record<string, string>} [params]
+ * @param {Record<string, string | undefined>} [params] those that are undefined are left out
  */
 export function address(name, params = {}) {
-  const pairs = Object.entries(params).map(([key, value]) => `${key}=${quoted(value)}`);
+  const pairs = Object.entries(params).flatMap(([key, value]) => (value === undefined ? [] : [`${key}=${quoted(value)}`]));
   return `#/${name}${pairs.length ? '?' + pairs.join('&') : ''}`;
+}
+
+/**
+ * Makes what the screen shows now a step in the browser's history.
+ *
+ * @param {string} name
+ * @param {Record<string, string | undefined>} params
+ */
+export function remember(name, params) {
+  if (location.hash !== address(name, params)) {
+    history.pushState(null, '', address(name, params));
+  }
+}
+
+/**
+ * Shows a screen anew, also if its address stays as it is: the data may have changed.
+ *
+ * @param {string} name
+ * @param {Record<string, string | undefined>} params
+ */
+export function go(name, params) {
+  remember(name, params);
+  dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
+/**
+ * The database in a screen's address, or the reader's first.
+ *
+ * @param {Screen} screen
+ */
+export function databaseOf({ params }) {
+  return params.db ?? session.databases[0] ?? '0';
+}
+
+/** @param {string} chosen */
+export function databaseChoice(chosen) {
+  return choice('db', session.databases.map((number) => [number]), chosen);
 }
 
 /**
@@ -58,6 +95,9 @@ export function howToChange(role, what) {
  * @param {() => Promise<void>} show
  */
 export async function repeatedly(screen, seconds, root, show) {
+  if (!root.hasChildNodes()) {
+    fill(root, loading());
+  }
   while (!screen.signal.aborted) {
     if (!document.hidden) {
       try {
@@ -69,5 +109,25 @@ export async function repeatedly(screen, seconds, root, show) {
       }
     }
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+  }
+}
+
+/** The place beside a list, which shows what was chosen last. */
+export class Pane {
+  /**
+   * @param {Screen} screen
+   * @param {string} hint
+   */
+  constructor(screen, hint) {
+    this.root = el('section', { class: 'detail', 'aria-label': 'Record' }, el('p', { class: 'quiet' }, hint));
+    this.chosen = new AbortController();
+    screen.signal.addEventListener('abort', () => this.chosen.abort());
+  }
+
+  /** Ends the work for what it shows, and gives the signal for what follows. */
+  next() {
+    this.chosen.abort();
+    this.chosen = new AbortController();
+    return this.chosen.signal;
   }
 }

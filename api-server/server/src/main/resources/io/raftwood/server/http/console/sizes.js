@@ -1,12 +1,14 @@
-import { curl, json, session } from './api.js';
-import { beginning, ofText, shown, size } from './bytes.js';
-import { button, choice, commands, el, failure, fill, table } from './dom.js';
-import { address } from './screen.js';
+import { json, session, uniqueId } from './api.js';
+import { beginning, ofText, shown, size, toText } from './bytes.js';
+import { button, choice, el, failure, fill, labelled, table } from './dom.js';
+import { address, go } from './screen.js';
+import { commands } from './shell.js';
 
 /**
  * @typedef {{database?: number, name?: string, nameBase64?: string, cut?: boolean}} Subject
  * @typedef {Subject & {keys: number, bytes: number}} Size
- * @typedef {{done: boolean, keys: number, bytes: number, unmeasured: number, pruned: boolean, prefixes: Size[], largest: Size[], tables?: {bytes: number}, trees?: {bytes: number}}} Scan
+ * @typedef {{done: boolean, keys: number, bytes: number, unmeasured: number, pruned: boolean, prefixes: Size[], largest: Size[], tables?: Containers, trees?: Containers}} Scan
+ * @typedef {{bytes: number, largest: (Subject & {bytes: number, records: number, estimated: boolean})[]}} Containers
  * @typedef {{db: string, prefix: string, separator: string}} Scope
  */
 
@@ -15,41 +17,45 @@ import { address } from './screen.js';
  *
  * @param {import('./screen.js').Screen} screen
  */
-export function space({ root, signal }) {
-  const db = choice('db', [['', 'all'], ...session.databases.map((number) => [number])], '');
-  const prefix = el('input', { name: 'prefix', size: 11, autocomplete: 'off' });
-  const by = choice('by', [[':'], ['/'], ['.'], ['-']], ':');
-  const result = el('div', {}, el('p', { class: 'quiet' }, 'A throttled scan finds the largest prefixes and keys.'));
+export function space({ root, params, signal }) {
+  const db = choice('db', [['', 'all'], ...session.databases.map((number) => [number])], params.db ?? '');
+  const prefix = el('input', { name: 'prefix', size: 11, value: toText(params.prefix ?? ''), autocomplete: 'off' });
+  const by = choice('by', [[':'], ['/'], ['.'], ['-']], params.separator ?? ':');
+  const result = el('div', {}, el('p', { class: 'quiet' }, 'A throttled scan finds the largest prefixes, keys, tables and trees.'));
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    void sizes(result, { db: db.value, prefix: ofText(prefix.value), separator: by.value }, signal);
+    go('sizes', { db: db.value, prefix: ofText(prefix.value), separator: by.value });
   };
-  const fields = [el('label', {}, 'Database ', db), el('label', {}, 'Prefix ', prefix), el('label', {}, 'Separator ', by)];
+  const fields = [labelled('Database', db), labelled('Prefix', prefix), labelled('Separator', by)];
   fill(root, el('h1', {}, 'Sizes'), el('form', { class: 'bar', submit }, fields, el('button', {}, 'Scan')), result);
+  if (params.separator !== undefined) {
+    void sizes(result, { db: db.value, prefix: params.prefix ?? '', separator: by.value }, signal, (scope) => go('sizes', scope));
+  }
 }
 
 /**
- * Scans for the largest prefixes and keys, until something else is shown in `root`.
+ * Scans for the largest prefixes, keys, tables and trees, until something else is shown in `root`.
  *
  * @param {HTMLElement} root
  * @param {Scope} scope
  * @param {AbortSignal} signal
+ * @param {(scope: Scope) => unknown} show a folder that the reader has chosen
  */
-export async function sizes(root, scope, signal) {
-  const job = crypto.getRandomValues(new Uint32Array(2)).join('-');
+export async function sizes(root, scope, signal, show) {
+  const job = uniqueId();
   const request = { method: 'POST', path: '/admin/sizes', query: { job, ...scope }, reads: true, signal };
   const state = el('span', {}, 'Scanning ...');
   const stop = button('Stop', () => stop.remove());
   const found = el('div', { class: 'columns' });
   const title = scope.prefix && el('strong', { class: 'text' }, shown(scope.prefix));
-  const descend = (/** @type {Size} */ row) => sizes(root, { ...scope, db: String(row.database), prefix: bytesOf(row) }, signal);
-  fill(root, el('p', { class: 'bar' }, title, state, stop), found, commands(curl(request)));
+  const descend = (/** @type {Size} */ row) => show({ ...scope, db: String(row.database), prefix: bytesOf(row) });
+  fill(root, el('p', { class: 'bar' }, title, state, stop), found, commands(['Scan, until it is done', request]));
   try {
     while (stop.isConnected) {
       /** @type {Scan} */
       const scan = await json(request);
       fill(state, summary(scan));
-      fill(found, tables(scan, scope.prefix, descend).map((one) => el('div', {}, one)));
+      fill(found, rankings(scan, scope.prefix, descend).filter((one) => one.textContent).map((one) => el('div', {}, one)));
       if (scan.done) {
         break;
       }
@@ -76,12 +82,19 @@ function summary({ done, keys, bytes, unmeasured, pruned, tables, trees }) {
  * @param {string} prefix
  * @param {(row: Size) => unknown} descend
  */
-function tables({ bytes, prefixes, largest }, prefix, descend) {
+function rankings({ bytes, prefixes, largest, tables, trees }, prefix, descend) {
   const folder = (/** @type {Size} */ row) => (bytesOf(row) === prefix ? '(no separator)' : button(nameOf(row), () => descend(row), 'name'));
   const folders = prefixes.map((row) => [folder(row), row.database, share(row.bytes, bytes), size(row.bytes), row.keys.toLocaleString('en')]);
+  /** @type {(of: Containers | undefined, kind: 'table' | 'tree') => HTMLElement} */
+  const containers = (of, kind) => {
+    const rows = of?.largest.map((row) => [link(row, kind), row.database, (row.estimated ? '~' : '') + size(row.bytes), row.records.toLocaleString('en')]);
+    return table([`Largest ${kind}s`, 'DB', 'Size', 'Records'], rows ?? [], '');
+  };
   return [
     table(['Prefix', 'DB', 'Share', 'Size', 'Keys'], folders, ''),
-    table(['Largest keys', 'DB', 'Size'], largest.map((row) => [keyLink(row), row.database, size(row.bytes)]), ''),
+    table(['Largest keys', 'DB', 'Size'], largest.map((row) => [link(row), row.database, size(row.bytes)]), ''),
+    containers(tables, 'table'),
+    containers(trees, 'tree'),
   ];
 }
 
@@ -97,13 +110,15 @@ export function nameOf(subject) {
 }
 
 /**
- * A name that is cut off leads to the keys that begin so.
+ * A name that is cut off leads to those that begin so.
  *
- * @param {Subject} key
+ * @param {Subject} subject
+ * @param {'key' | 'table' | 'tree'} [kind]
  */
-export function keyLink(key) {
-  const place = address('keys', { db: String(key.database), [key.cut ? 'prefix' : 'key']: bytesOf(key) });
-  return el('a', { class: 'text', href: session.roles.includes('read') && place }, nameOf(key));
+export function link(subject, kind = 'key') {
+  const name = subject.cut ? 'prefix' : { key: 'key', table: 'tb', tree: 'id' }[kind];
+  const place = address(kind + 's', { db: String(subject.database ?? 0), [name]: bytesOf(subject) });
+  return el('a', { class: 'text', href: session.roles.includes('read') && place }, nameOf(subject));
 }
 
 /**

@@ -1,6 +1,10 @@
-import { ask, command, curl, json, session } from './api.js';
-import { commands, el, fill, table } from './dom.js';
+import { ask, json, session } from './api.js';
+import { el, fill, secret, table } from './dom.js';
 import { repeatedly } from './screen.js';
+import { commands } from './shell.js';
+
+const METRICS = { path: '/metrics' };
+const SLOW_LOG = { path: '/admin/slowlog' };
 
 /**
  * What the node has counted of an operation.
@@ -27,13 +31,13 @@ export function slow(screen) {
     rates,
     admin && el('h2', {}, 'Slow requests'),
     requests,
-    commands(curl({ path: '/metrics' }), ...(admin ? [command('admin slowlog')] : [])),
+    commands(['Latencies', METRICS], ['Slow requests', SLOW_LOG]),
   );
   /** @type {Map<string, Counted>} */
   let before = new Map();
   let then = performance.now();
   void repeatedly(screen, 3, rates, async () => {
-    const now = counted(await (await ask({ path: '/metrics', signal: screen.signal })).text());
+    const now = counted((await ask({ ...METRICS, signal: screen.signal })).body);
     const seconds = (performance.now() - then) / 1000;
     fill(rates, latencies(now, before, seconds));
     before = now;
@@ -41,7 +45,7 @@ export function slow(screen) {
   });
   if (admin) {
     void repeatedly(screen, 5, requests, async () =>
-      fill(requests, slowlog(await json({ path: '/admin/slowlog', signal: screen.signal }))),
+      fill(requests, slowlog(await json({ ...SLOW_LOG, signal: screen.signal }))),
     );
   }
 }
@@ -106,7 +110,7 @@ function slowlog({ thresholdMillis, requests }) {
     new Date(began).toLocaleString(),
     `${totalMillis} ms`,
     operation,
-    session.hidden ? '•••' : el('span', { class: 'text' }, target),
+    el('span', { class: 'text' }, secret(target)),
     outcome,
     client,
     user,

@@ -1,65 +1,49 @@
-import { curl, json, mayChange, session } from './api.js';
-import { ofText, shown } from './bytes.js';
-import { button, commands, el, failure, fill, table } from './dom.js';
+import { json } from './api.js';
+import { ofText } from './bytes.js';
+import { catalogue, collection, offerRecord, PAGE, recordInputs } from './collection.js';
+import { choice, el, failure, fill, labelled } from './dom.js';
+import { TAKEN } from './errors.js';
 import { health } from './overview.js';
-import { NAMES_CHANGED, record } from './record.js';
-import { address } from './screen.js';
+import { KINDS } from './record.js';
+import { address, databaseOf, go } from './screen.js';
 import { duration } from './time.js';
 
-const PAGE = 100;
+/** @typedef {import('./screen.js').Screen} Screen */
 
-/** @type {Record<string, string>} */
-const KINDS = { H: 'hash', S: 'set', Z: 'sorted set' };
+/** @type {Record<string, {kind: 'hash' | 'set' | 'zset', name: string}>} */
+const TYPES = { H: { kind: 'hash', name: 'hash' }, S: { kind: 'set', name: 'set' }, Z: { kind: 'zset', name: 'sorted set' } };
+
+/** The calls for the orders of a sorted set, but for that of its members. */
+const RANKED = { lowest: '/zrangebyrank', highest: '/zrevrangebyrank' };
 
 /**
  * All tables, or the records of one.
  *
- * @param {import('./screen.js').Screen} screen
+ * @param {Screen} screen
  */
 export function tables(screen) {
-  const { tb, type = 'H', key } = screen.params;
-  const body = el('div');
-  fill(screen.root, el('h1', {}, 'Tables'), body);
-  const shows = tb === undefined ? list(body, screen.signal) : one(body, { tb, type }, screen.signal, key);
-  shows.catch((error) => !screen.signal.aborted && fill(body, failure(error)));
-}
-
-/**
- * @param {HTMLElement} root
- * @param {AbortSignal} signal
- */
-async function list(root, signal) {
-  fill(root, el('p', { class: 'quiet' }, 'Loading ...'));
-  /** @type {Map<string, string>} */
-  const found = new Map();
-  const peers = await hosts(signal);
-  for (const peer of peers) {
-    const query = { peer, consistency: 'lease' };
-    for (const { table, type } of await json({ path: '/stat_all', query, signal })) {
-      if (table) {
-        found.set(table, type);
-      }
-    }
+  const { tb, type } = screen.params;
+  if (tb === undefined) {
+    all(screen);
+  } else if (type) {
+    one(screen, tb, type);
+  } else {
+    list(databaseOf(screen), screen.signal).then(
+      ({ found }) => one(screen, tb, found.find(({ table }) => table === tb)?.type ?? 'H'),
+      (error) => screen.signal.aborted || fill(screen.root, failure(error)),
+    );
   }
-  const rows = [...found]
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([tb, type]) => [el('a', { href: address('tables', { tb, type }) }, tb), KINDS[type] ?? type]);
-  fill(
-    root,
-    table(['Table', 'Type'], rows, 'There are no hashes, sets or sorted sets.'),
-    el('p', { class: 'quiet' }, 'Redis hashes, sets and sorted sets are under ', el('a', { href: address('keys') }, 'Keys'), '.'),
-    commands(curl({ path: '/stat_all', query: { peer: peers[0] ?? 0 } })),
-  );
 }
 
 /**
- * Numbers of nodes that together hold all groups.
+ * The tables of a database, from nodes that together hold all groups.
  *
+ * @param {string} db
  * @param {AbortSignal} signal
  */
-async function hosts(signal) {
+async function list(db, signal) {
   const { nodes, groups } = await health(signal);
-  const leaders = groups
+  const peers = groups
     .filter(({ name }) => name.startsWith('data-'))
     .map(({ name, leader }) => {
       const peer = nodes.findIndex((node) => node.name === leader);
@@ -68,138 +52,98 @@ async function hosts(signal) {
       }
       return peer;
     });
-  return [...new Set(leaders)];
+  const requests = [...new Set(peers)].map((peer) => ({ db, path: '/stat_all', query: { peer, consistency: 'lease' } }));
+  /** @type {{table: string, type: string}[]} */
+  const stats = (await Promise.all(requests.map((request) => json({ ...request, signal })))).flat();
+  const found = [...new Map(stats.filter(({ table }) => table).map((stat) => [`${stat.table} ${stat.type}`, stat])).values()];
+  return { requests, found: found.sort((one, other) => (one.table < other.table ? -1 : 1)) };
 }
 
-/** @typedef {{tb: string, type: string}} Table */
-
-/**
- * @param {HTMLElement} root
- * @param {Table} of
- * @param {AbortSignal} signal
- * @param {string} [key] the chosen field
- */
-async function one(root, of, signal, key) {
-  const detail = el('section', { class: 'detail', 'aria-label': 'Record' });
-  const pages = el('div');
-  const prefix = el('input', { name: 'prefix', autocomplete: 'off' });
-  const show = () => {
-    fill(pages);
-    return of.type === 'Z' ? ranks(pages, of.tb, 0, signal) : names(pages, detail, of, ofText(prefix.value), '', signal);
+/** @param {Screen} screen */
+function all(screen) {
+  const db = databaseOf(screen);
+  /** @type {Awaited<ReturnType<typeof list>>} */
+  let known = { requests: [], found: [] };
+  const read = async (/** @type {string} */ cursor) => {
+    known = cursor ? known : await list(db, screen.signal);
+    const matching = known.found.filter(({ table }) => table.startsWith(screen.params.prefix ?? ''));
+    const end = Number(cursor) + PAGE;
+    const rows = matching.slice(end - PAGE, end).map(({ table: tb, type }) => [
+      el('a', { class: 'text', href: address('tables', { db, tb, type }) }, tb),
+      el('span', { class: 'type ' + TYPES[type]?.kind }, TYPES[type]?.name),
+    ]);
+    return { rows, next: end < matching.length && String(end) };
   };
-  const again = () => show().catch((error) => fill(pages, failure(error)));
-  detail.addEventListener(NAMES_CHANGED, again);
-  const search = el(
-    'form',
-    {
-      class: 'bar',
-      role: 'search',
-      submit: (event) => {
-        event.preventDefault();
-        void again();
-      },
-    },
-    el('label', {}, 'Prefix ', prefix),
-    el('button', {}, 'Show'),
-    of.type === 'H' && mayChange('write') && button('New field', () => create(detail, of.tb, signal)),
-  );
-  fill(
-    root,
-    el('p', {}, el('a', { href: address('tables') }, 'All tables'), ' › ', el('b', {}, of.tb), `, a ${KINDS[of.type] ?? 'table'}`),
-    of.type !== 'Z' && search,
-    el('div', { class: 'split' }, pages, detail),
-    commands(curl(of.type === 'Z' ? ranked(of.tb, 0) : { path: '/range', query: { tb: of.tb } })),
-  );
-  if (key !== undefined) {
-    void record(detail, { tb: of.tb, key }, signal);
-  }
-  await show();
-}
-
-/**
- * @param {HTMLElement} detail
- * @param {string} tb
- * @param {AbortSignal} signal
- */
-function create(detail, tb, signal) {
-  const name = el('input', { name: 'key', required: true });
-  const go = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    void record(detail, { tb, key: ofText(name.value) }, signal, true);
-  };
-  fill(
-    detail,
-    el('form', { class: 'bar', submit: go }, el('label', {}, 'Name of the new field ', name), el('button', {}, 'Continue')),
-  );
-  name.focus();
-}
-
-/**
- * Fields of a hash or members of a set, in the order of their names.
- *
- * @param {HTMLElement} pages
- * @param {HTMLElement} detail
- * @param {Table} of
- * @param {string} prefix
- * @param {string} cursor
- * @param {AbortSignal} signal
- */
-async function names(pages, detail, of, prefix, cursor, signal) {
-  const query = { tb: of.tb, prefix, cursor, limit: PAGE, values: false };
-  const page = await json({ path: '/range', query, signal });
-  const rows = page.records.map((/** @type {{key: string, ver: number, ttl?: number}} */ { key, ver, ttl }) => {
-    const name = atob(key);
-    const open = () => {
-      history.replaceState(null, '', address('tables', { ...of, key: name }));
-      return record(detail, { tb: of.tb, key: name }, signal);
+  const create = (/** @type {import('./form.js').Form} */ form) => {
+    const name = el('input', { name: 'tb', required: true, autocomplete: 'off' });
+    const type = choice('made', Object.entries(TYPES).map(([letter, { name }]) => [letter, name]), 'H');
+    const inputs = recordInputs('');
+    const within = () => {
+      if (known.found.some(({ table }) => table === name.value)) {
+        throw new Error(TAKEN);
+      }
+      return { db, tb: ofText(name.value) };
     };
-    return [of.type === 'H' ? button(shown(name), open, 'name') : el('span', { class: 'text' }, shown(name)), ver, ttl ? duration(ttl) : ''];
-  });
-  pages.append(table([of.type === 'H' ? 'Field' : 'Member', 'Version', 'Expires in'], rows, 'No records.'));
-  more(pages, page.cursor, () => names(pages, detail, of, prefix, page.cursor, signal));
-}
-
-/**
- * @param {string} tb
- * @param {number} offset
- */
-function ranked(tb, offset) {
-  return { path: '/zrangebyrank', query: { tb, offset, size: PAGE, noval: false, consistency: 'lease' } };
-}
-
-/**
- * Members of a sorted set, the lowest score first.
- *
- * @param {HTMLElement} pages
- * @param {string} tb
- * @param {number} offset
- * @param {AbortSignal} signal
- */
-async function ranks(pages, tb, offset, signal) {
-  const page = await json({ ...ranked(tb, offset), signal });
-  const rows = page.map((/** @type {{key: string, val: string, ver: number}} */ { key, val, ver }, /** @type {number} */ i) => [
-    offset + i,
-    session.hidden ? '•••' : val,
-    el('span', { class: 'text' }, shown(atob(key))),
-    ver,
-  ]);
-  pages.append(table(['Rank', 'Score', 'Member', 'Version'], rows, 'No more members.'));
-  more(pages, page.length === PAGE, () => ranks(pages, tb, offset + PAGE, signal));
-}
-
-/**
- * Offers the next page, if there is one.
- *
- * @param {HTMLElement} pages
- * @param {unknown} next
- * @param {() => Promise<void>} show
- */
-export function more(pages, next, show) {
-  if (next) {
-    const press = button('More', () => {
-      press.remove();
-      return show().catch((error) => pages.append(failure(error)));
+    const made = (/** @type {string} */ key) => screen.signal.aborted || go('tables', { ...within(), type: type.value, key });
+    const layOut = () => offerRecord(form, TYPES[type.value]?.kind ?? 'hash', within, inputs, el('div', { class: 'bar' }, labelled('New table', name), labelled('Type', type)), made);
+    type.addEventListener('input', () => {
+      layOut();
+      type.focus();
     });
-    pages.append(press);
-  }
+    layOut();
+  };
+  const note = el('p', { class: 'quiet' }, 'Redis hashes, sets and sorted sets are under ', el('a', { href: address('keys', { db }) }, 'Keys'), '.');
+  catalogue(screen, { title: 'Table', heads: ['Type'], read, requests: () => known.requests, create, note });
+}
+
+/**
+ * @param {Screen} screen
+ * @param {string} tb
+ * @param {string} type
+ */
+function one(screen, tb, type) {
+  const { prefix = '', order: wanted = 'lowest' } = screen.params;
+  const db = databaseOf(screen);
+  const { kind = 'hash', name = 'hash' } = TYPES[type] ?? {};
+  const { named, valued } = KINDS[kind];
+  // Only the order of the members can be searched.
+  const orders = [...(prefix ? [] : [['lowest', 'lowest first'], ['highest', 'highest first']]), ['member', 'by member']];
+  const order = kind === 'zset' ? choice('order', orders, wanted) : undefined;
+  const ranked = order && RANKED[/** @type {keyof typeof RANKED} */ (order.value)];
+  /** @type {import('./collection.js').Collection['page']} */
+  const byName = {
+    request: (cursor) => ({ db, path: '/range', query: { tb, prefix, limit: PAGE, cursor } }),
+    read: ({ records, cursor }) => ({
+      found: records.map((/** @type {{key: string, val?: string, ttl?: number}} */ { key, val = '', ttl }) => ({
+        key: atob(key),
+        value: kind === 'set' ? undefined : kind === 'hash' ? atob(val) : val,
+        after: [ttl ? duration(ttl) : ''],
+      })),
+      next: cursor,
+    }),
+  };
+  /** @type {import('./collection.js').Collection['page']} */
+  const byRank = {
+    request: (cursor) => ({ db, path: ranked ?? '', query: { tb, offset: Number(cursor), size: PAGE, noval: false, consistency: 'lease' } }),
+    read: (/** @type {{key: string, val: string}[]} */ members, cursor) => ({
+      found: members.map(({ key, val }, i) => ({ before: [Number(cursor) + i], key: atob(key), value: val })),
+      next: members.length === PAGE && String(Number(cursor) + PAGE),
+    }),
+  };
+  collection(screen, {
+    screen: 'tables',
+    place: { db, kind, tb },
+    type: name,
+    heads: ranked ? [order.value === 'highest' ? 'Rank from top' : 'Rank', named, valued] : [named, valued, 'Expires in'].filter(Boolean),
+    page: ranked ? byRank : byName,
+    count: {
+      request: (cursor) => ({ db, path: '/range', query: { tb, prefix, count: true, cursor } }),
+      read: ({ count, cursor }) => ({ found: count, next: cursor }),
+    },
+    deletion: {
+      request: (cursor) => ({ method: 'POST', db, path: '/delrange', query: { tb, prefix, cursor } }),
+      read: ({ deleted, cursor }) => ({ found: deleted, next: cursor }),
+    },
+    order,
+  });
 }

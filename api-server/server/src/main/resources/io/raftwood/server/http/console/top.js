@@ -1,8 +1,9 @@
-import { command, curl, json } from './api.js';
+import { json } from './api.js';
 import { size } from './bytes.js';
-import { choice, commands, el, fill, renew, table } from './dom.js';
+import { choice, el, fill, renew, table } from './dom.js';
 import { address, repeatedly } from './screen.js';
-import { keyLink, nameOf, share } from './sizes.js';
+import { commands } from './shell.js';
+import { link, nameOf, share } from './sizes.js';
 
 /**
  * @typedef {import('./sizes.js').Subject & {kind: string, requests: number, bytesIn: number, bytesOut: number, micros: number}} Cost
@@ -38,7 +39,7 @@ export function top(screen) {
       el('span', { class: 'quiet' }, 'Per second, estimated from samples. Time is how long clients waited.'),
     ),
     rankings,
-    commands(curl(request), command(`admin top --seconds ${seconds.value} --sort ${sort.value}`)),
+    commands(['Rank', request]),
   );
   const measure = /** @type {(cost: Cost) => number} */ (MEASURES[sort.value]);
   void repeatedly(screen, 2, rankings, async () => renew(rankings, tables(await json(request), measure)));
@@ -82,6 +83,6 @@ function tables({ seconds, missing, nodes, apis, databases, users, keys }, measu
 /** @param {Cost} cost */
 function hotKey(cost) {
   const plain = cost.kind === 'key';
-  const name = plain ? keyLink(cost) : el('span', { class: 'text' }, nameOf(cost));
+  const name = plain ? link(cost) : cost.kind === 'table' || cost.kind === 'tree' ? link(cost, cost.kind) : el('span', { class: 'text' }, nameOf(cost));
   return el('span', {}, el('span', { class: 'type string' }, plain ? `db ${cost.database}` : cost.database ? `db ${cost.database} ${cost.kind}` : cost.kind), ' ', name);
 }

@@ -1,3 +1,5 @@
+import { uniqueId } from './api.js';
+import { indented, toText } from './bytes.js';
 import { pairs } from './redis.js';
 
 /** Elements of a page. */
@@ -36,18 +38,23 @@ export const PAGE = 100;
  * @property {(value: string) => string} [format] a value as it is shown and edited
  * @property {string} [named] what a new element is named by
  * @property {string} [valued] what its value is called
- * @property {(key: string, item: Item) => string[]} add replies 0 or nil if it exists
- * @property {(key: string, item: Item) => string[]} [read] replies the value; absent: there is none that can change
+ * @property {(key: string, item: Item) => string[]} add
+ * @property {(key: string, item: Item) => string[]} [has] replies 0 or nil unless the new element exists
+ * @property {(key: string, item: Item) => string[]} [read] replies an element's value; absent: there is none that can change
  * @property {(key: string, item: Item) => string[]} [write]
  * @property {(key: string, item: Item, size: number) => string[]} [remove]
  */
 
+const REMOVED = 'removed-' + uniqueId();
+
 /** Lists are changed by value, so the element first gets one that no other has. */
-const REMOVE_AT = `local old = redis.call('LINDEX', KEYS[1], ARGV[1])
-redis.call('LSET', KEYS[1], ARGV[1], ARGV[2])
-local removed = redis.pcall('LREM', KEYS[1], ARGV[3], ARGV[2])
-if type(removed) == 'table' then redis.call('LSET', KEYS[1], ARGV[1], old) end
-return removed`;
+const REMOVE_AT = [
+  'local old = redis.call([[LINDEX]], KEYS[1], ARGV[1])',
+  'redis.call([[LSET]], KEYS[1], ARGV[1], ARGV[2])',
+  'local removed = redis.pcall([[LREM]], KEYS[1], ARGV[3], ARGV[2])',
+  'if type(removed) == [[table]] then redis.call([[LSET]], KEYS[1], ARGV[1], old) end',
+  'return removed',
+].join(' ');
 
 /**
  * @param {string} command
@@ -185,6 +192,35 @@ function readDocument(key) {
   return ['JSON.GET', key, 'INDENT', '  ', 'NEWLINE', '\n', 'SPACE', ' '];
 }
 
+/**
+ * Checked here, because a command that fails does not stop the one that sets the TTL.
+ *
+ * @param {string} typed
+ */
+function score(typed) {
+  const text = typed.trim();
+  if (!/^[+-]?inf$/.test(text) && !(/^[\d.e+-]+$/i.test(text) && Number.isFinite(Number(text)))) {
+    throw new Error('The score is a number, such as 12.5 or -inf.');
+  }
+  return text;
+}
+
+/** @param {string} typed */
+function validJson(typed) {
+  if (indented(toText(typed) ?? '') === undefined) {
+    throw new Error('This is not valid JSON.');
+  }
+  return typed;
+}
+
+/**
+ * @param {string} key
+ * @param {Item} item
+ */
+function setField(key, { name, value, expiry }) {
+  return expiry ? ['HSETEX', key, ...expiry, 'FIELDS', '1', name, value] : ['HSET', key, name, value];
+}
+
 /** @param {any[]} info the reply to `BF.INFO` */
 function figures(info) {
   return pairs(info.map((part) => String(part?.text ?? part ?? 'none'))).map((pair) => pair.join(': ')).join('\n');
@@ -196,8 +232,7 @@ export const COMMANDS = {
     heads: [],
     orders: [whole((key) => ['GET', key])],
     valued: 'Value',
-    add: (key, { value }) => ['SET', key, value, 'NX'],
-    read: (key) => ['GET', key],
+    add: (key, { value }) => ['SET', key, value],
     write: (key, { value }) => ['SET', key, value, 'KEEPTTL'],
   },
   hash: {
@@ -205,11 +240,10 @@ export const COMMANDS = {
     orders: [{ search: 'Field pattern', scans: true, page: scan('HSCAN'), items: ([cursor, flat]) => scanned(named(flat), cursor) }],
     named: 'Field',
     valued: 'Value',
-    add: (key, { name, value, expiry }) =>
-      expiry ? ['HSETEX', key, 'FNX', ...expiry, 'FIELDS', '1', name, value] : ['HSETNX', key, name, value],
+    add: setField,
+    has: (key, { name }) => ['HEXISTS', key, name],
     read: (key, { name }) => ['HGET', key, name],
-    write: (key, { name, value, expiry }) =>
-      expiry ? ['HSETEX', key, ...expiry, 'FIELDS', '1', name, value] : ['HSET', key, name, value],
+    write: setField,
     remove: (key, { name }) => ['HDEL', key, name],
   },
   set: {
@@ -224,18 +258,20 @@ export const COMMANDS = {
     ],
     valued: 'Member',
     add: (key, { value }) => ['SADD', key, value],
+    has: (key, { value }) => ['SISMEMBER', key, value],
     remove: (key, { name }) => ['SREM', key, name],
   },
   zset: {
     heads: ['Member', 'Score'],
     orders: [byScore('highest first', 'Rank from top', 'ZREVRANGE'), byScore('lowest first', 'Rank', 'ZRANGE'), BY_MEMBER],
     // Replies have 17 digits. JavaScript prints the fewest that give the same double.
-    format: (score) => (score.endsWith('inf') ? score : String(Number(score))),
+    format: (text) => (text.endsWith('inf') ? text : String(Number(text))),
     named: 'Member',
     valued: 'Score',
-    add: (key, { name, value }) => ['ZADD', key, 'NX', value.trim(), name],
+    add: (key, { name, value }) => ['ZADD', key, score(value), name],
+    has: (key, { name }) => ['ZSCORE', key, name],
     read: (key, { name }) => ['ZSCORE', key, name],
-    write: (key, { name, value }) => ['ZADD', key, 'XX', value.trim(), name],
+    write: (key, { name, value }) => ['ZADD', key, 'XX', score(value), name],
     remove: (key, { name }) => ['ZREM', key, name],
   },
   list: {
@@ -246,9 +282,8 @@ export const COMMANDS = {
     read: (key, { name }) => ['LINDEX', key, name],
     write: (key, { name, value }) => ['LSET', key, name, value],
     remove: (key, { name }, size) => {
-      const mark = 'removed-' + crypto.getRandomValues(new Uint32Array(4)).join('-');
       const fromLeft = (Number(name) + size) % size;
-      return ['EVAL', REMOVE_AT, '1', key, name, mark, fromLeft < size / 2 ? '1' : '-1'];
+      return ['EVAL', REMOVE_AT, '1', key, name, REMOVED, fromLeft < size / 2 ? '1' : '-1'];
     },
   },
   stream: {
@@ -263,9 +298,8 @@ export const COMMANDS = {
     heads: [],
     orders: [whole(readDocument)],
     valued: 'Value',
-    add: (key, { value }) => ['JSON.SET', key, '$', value, 'NX'],
-    read: readDocument,
-    write: (key, { value }) => ['JSON.SET', key, '$', value],
+    add: (key, { value }) => ['JSON.SET', key, '$', validJson(value)],
+    write: (key, { value }) => ['JSON.SET', key, '$', validJson(value)],
   },
   'MBbloom--': {
     heads: [],
