@@ -44,4 +44,9 @@ public enum Family {
   public int id() {
     return id;
   }
+
+  /** Whether {@code id} is the family of records or of trees, in any database. */
+  public static boolean isOfRecordsOrTrees(int id) {
+    return id == KV.id || id == TREE.id || id == DATABASE_KV.id || id == DATABASE_TREE.id;
+  }
 }

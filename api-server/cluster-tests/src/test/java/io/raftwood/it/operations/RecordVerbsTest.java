@@ -61,6 +61,19 @@ class RecordVerbsTest {
   }
 
   @Test
+  void aBatchRewritesMoreThanOneLogEntryMay() throws IOException {
+    String value = "v".repeat(1 << 20);
+    post("/db/12/put?key=verbs", value);
+    String expire = "{\"call\":\"expire\",\"key\":\"verbs\",\"expires-in\":600}\n";
+    String other = "{\"call\":\"persist\",\"key\":\"verbs:none\"}";
+    assertThat(post("/db/12/batch", expire.repeat(34) + other).text())
+        .contains("not-found")
+        .doesNotContain("overloaded");
+    assertThat(post("/db/12/get?key=verbs", "").text()).isEqualTo(value);
+    assertThat(post("/db/12/del?key=verbs", "").header("Version")).contains("35");
+  }
+
+  @Test
   void aTransactionRefusesARangeOfSeveralGroups() throws IOException {
     HttpReply reply = post("/txn", "{\"call\":\"delrange\",\"tb\":\"verbs\"}");
     assertThat(reply.header("Error")).contains("not-atomic:line 1: the range is not in one group");

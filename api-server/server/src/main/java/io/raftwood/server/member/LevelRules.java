@@ -16,7 +16,6 @@ import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.routing.RequestRules;
 import io.raftwood.tree.TreeResultCodec;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -31,9 +30,6 @@ import java.util.function.Predicate;
 record LevelRules(
     LevelGate gate, Predicate<Query> shortQueries, IntSupplier level, IntSupplier expected)
     implements RequestRules {
-  private static final Set<Integer> RECORDS_AND_TREES =
-      Set.of(Family.KV.id(), Family.DATABASE_KV.id(), Family.TREE.id(), Family.DATABASE_TREE.id());
-
   @Override
   public boolean isShort(Query query) {
     return shortQueries.test(query);
@@ -66,7 +62,7 @@ record LevelRules(
    */
   @Override
   public boolean resends(Command command, Bytes result) {
-    if (RECORDS_AND_TREES.contains(command.family())) {
+    if (Family.isOfRecordsOrTrees(command.family())) {
       return result.equals(KvResultCodec.CROWDED) || result.equals(TreeResultCodec.CROWDED);
     }
     return command.family() == Family.CACHE.id() && result.equals(CacheResultCodec.CROWDED);

@@ -19,6 +19,7 @@ import io.raftwood.raft.ClientKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
@@ -28,12 +29,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bounds of range deletions and of changes of expiry, and their retries. */
 class RangeDeletionTest {
   private static final DeleteRange KEYS = new DeleteRange(Bytes.EMPTY, NameRange.ALL, 1000, false);
   private static final RecordId LARGE = key("large");
+  private static final Bytes DIGEST = ClientKey.digest(List.of());
+  private static final RequestOptions KEYED =
+      TestOptions.INLINE.withKey(
+          Optional.of(new ClientKey(Bytes.of(1), DIGEST, DIGEST, true).encode()));
 
   private final InMemoryRedis group = new InMemoryRedis(FeatureLevel.NEWEST);
 
@@ -107,19 +115,43 @@ class RangeDeletionTest {
     assertThat(group.apply(expire)).isEqualTo(new KvResult.Stored(4));
   }
 
+  /** Only the end of a bundle can be sent again without changing the order of its commands. */
+  @Test
+  void noCommandOfABundleOvertakesACrowdedOne() {
+    KvCommand expire = new KvCommand.Expire(LARGE, 60, false, 0);
+    KvCommand put = new KvCommand.Put(LARGE, Bytes.wrap(new byte[16 << 20]), 0, 0);
+    List<Command> parts =
+        Stream.of(put, expire, expire, expire, new KvCommand.Delete(LARGE, 0))
+            .map(RangeDeletionTest::encoded)
+            .toList();
+    assertThat(BundleCodec.parts(group.apply(BundleCodec.ofCommands(parts)), parts.size()))
+        .hasSize(4)
+        .endsWith(KvResultCodec.CROWDED);
+    assertThat(BundleCodec.parts(group.apply(BundleCodec.ofCommands(parts.subList(3, 5))), 2))
+        .map(KvResultCodec::decode)
+        .containsExactly(new KvResult.Stored(4), new KvResult.Deleted(4));
+  }
+
   @Test
   void aRetryRepeatsTheCountAndSparesNewRecords() {
     InMemoryShards groups = new InMemoryShards(SlotRule.WHOLE_NAME);
     IntStream.range(0, 1200).forEach(at -> groups.put(key("k" + at)));
     groups.split(512);
-    Bytes digest = ClientKey.digest(List.of());
-    RequestOptions keyed =
-        TestOptions.INLINE.withKey(
-            Optional.of(new ClientKey(Bytes.of(1), digest, digest, true).encode()));
-    assertThat(deleteKeys(groups, keyed)).isEqualTo(1200);
+    assertThat(deleteKeys(groups, KEYED)).isEqualTo(1200);
     groups.put(key("k1"));
-    assertThat(deleteKeys(groups, keyed)).isEqualTo(1200);
+    assertThat(deleteKeys(groups, KEYED)).isEqualTo(1200);
     assertThat(deleteKeys(groups, TestOptions.INLINE)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void aSplitMeanwhileCountsNoRecordTwice(int stepsBefore) {
+    InMemoryShards groups = new InMemoryShards(SlotRule.WHOLE_NAME);
+    groups.split(512);
+    IntStream.range(0, 1200).forEach(at -> groups.put(key("k" + at)));
+    groups.splitAfter(stepsBefore, 768);
+    assertThat(deleteKeys(groups, KEYED)).isEqualTo(1200);
+    assertThat(deleteKeys(groups, TestOptions.INLINE)).isZero();
   }
 
   private static long deleteKeys(InMemoryShards groups, RequestOptions options) {

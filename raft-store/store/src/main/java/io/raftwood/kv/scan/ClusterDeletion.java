@@ -76,12 +76,20 @@ public final class ClusterDeletion {
   }
 
   private CompletableFuture<Void> plan(RequestOptions options) {
-    Bytes from = position.orElseThrow();
-    parts = Shard.of(groups, table).stream().map(shard -> new Part(shard.name(), from)).toList();
+    parts = Shard.of(groups, table).stream().map(shard -> partOf(shard.group())).toList();
     return parts.isEmpty()
         ? CompletableFuture.failedFuture(
             new GroupUnavailableException("this node does not know the cluster map yet"))
         : StepLoop.run(() -> round(options));
+  }
+
+  /** A group that has not split goes on: steps that it repeated would be counted again. */
+  private Part partOf(KvGroups.Group group) {
+    String shape = group.name() + " " + group.slots().from() + " " + group.slots().to();
+    return parts.stream()
+        .filter(part -> part.shape.equals(shape))
+        .findAny()
+        .orElseGet(() -> new Part(group.name(), shape, position.orElseThrow()));
   }
 
   /** Returns whether another round follows. */
@@ -111,13 +119,18 @@ public final class ClusterDeletion {
   /** One group's part. Only its own step changes it, so groups may reply on different threads. */
   private final class Part {
     private final String group;
+
+    /** The group with its slots: a step from one side of a split is none on the other. */
+    private final String shape;
+
     private Optional<Bytes> next;
     private int steps;
     private int count;
     private boolean replayed;
 
-    Part(String group, Bytes from) {
+    Part(String group, String shape, Bytes from) {
       this.group = group;
+      this.shape = shape;
       this.next = Optional.of(from);
     }
 
@@ -125,7 +138,7 @@ public final class ClusterDeletion {
       Bytes from = next.orElseThrow();
       KvCommand command =
           new KvCommand.DeleteRange(table, new NameRange(from, names.to()), limit, false);
-      Bytes step = Bytes.utf8(group + " " + steps + " ").concat(from);
+      Bytes step = Bytes.utf8(shape + " " + steps + " ").concat(from);
       return groups
           .execute(group, command, DeletionSteps.keyed(options, step))
           .thenAccept(done -> {

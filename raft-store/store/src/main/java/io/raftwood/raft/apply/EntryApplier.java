@@ -305,6 +305,10 @@ public final class EntryApplier {
       for (Command part : parts) {
         changes.from(RetryKey.origin(part.idempotencyKey().or(bundle::idempotencyKey)));
         results.add(applyOne(part));
+        // Most of their commands need no budget, and would overtake the one that is sent again.
+        if (Family.isOfRecordsOrTrees(part.family()) && isCrowded(part, results.getLast())) {
+          break;
+        }
       }
       Bytes result = BundleCodec.results(results);
       stored.rememberBundle(bundle, parts, results, result);

@@ -166,7 +166,7 @@ public final class BundleCodec {
   }
 
   /**
-   * Decodes the results of a bundle's parts; for queries, the last ones may be missing.
+   * Decodes the results of a bundle's parts; the last ones may be missing.
    *
    * @param parts how many there are
    * @throws MalformedBytesException when {@code result} is not the result of such a bundle

@@ -98,6 +98,25 @@ class RecordMoveTest {
     assertThat(run.apply(new KvCommand.MoveRecords(17))).isEqualTo(new KvResult.Purged(0, false));
   }
 
+  @Test
+  void aRangeDeletionWaitsForItAndMissesNothing() {
+    fill();
+    run.raise();
+    KvCommand delete = new KvCommand.DeleteRange(HASH, NameRange.ALL, 1000, false);
+    assertThat(
+            run.apply(new KvCommand.Expire(RecordId.field(HASH, Bytes.utf8("name1")), 9, true, 1)))
+        .isEqualTo(new KvResult.Stored(2));
+    while (isDue()) {
+      assertThat(((KvResult.Removed) run.apply(delete)).next()).contains(Bytes.EMPTY);
+      assertThat(run.apply(new KvCommand.DeleteRange(HASH, NameRange.ALL, 1000, true)))
+          .isEqualTo(new KvResult.PageTooLarge());
+      run.apply(new KvCommand.MoveRecords(60));
+    }
+    KvResult.Removed removed = (KvResult.Removed) run.apply(delete);
+    assertThat(removed.count()).isEqualTo(RECORDS / 4);
+    assertThat(removed.next()).isEmpty();
+  }
+
   private static KvQuery range(RecordKind kind, Bytes table) {
     return new KvQuery.Range(kind, table, NameRange.ALL, false, 1000, true);
   }
