@@ -168,6 +168,21 @@ class BackupEndpointsTest {
   }
 
   @Test
+  void anImportRaisesRevisionsOnlySoFarThatBackupsCanStillBeRestored() throws IOException {
+    String raise = "/admin/import?family=1&revision=";
+    for (long beyond : new long[] {-1, 1L << 52, 1L << 53, Long.MAX_VALUE}) {
+      refused(400, "malformed-parameter:revision", raise + beyond, items(0));
+    }
+    refused(400, "malformed-parameter:body", raise + 1, items(1));
+    long ofWrongClock = 4_000_000_000_000_000L;
+
+    json(raise + ofWrongClock, items(0));
+
+    assertThat(json("/admin/backup/begin?group=data-0", NOTHING).getLongValue("revision"))
+        .isBetween(ofWrongClock, 1L << 52);
+  }
+
+  @Test
   void aReplayHasEitherAnIndexOrATime() throws IOException {
     String replay = "/admin/backup/replay?group=data-0&backup=" + ID;
     assertThat(json(replay + "&index=7", NOTHING))

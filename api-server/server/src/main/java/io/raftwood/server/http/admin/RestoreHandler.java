@@ -48,6 +48,9 @@ public final class RestoreHandler {
   /** Revisions go on from that of a backup. One can become a tree's sequence, which has 53 bits. */
   private static final long REVISION_MAX = 1L << 52;
 
+  /** An import raises a cluster in use for good, whose later backups must stay below that limit. */
+  private static final long IMPORTED_REVISION_MAX = REVISION_MAX - (1L << 48);
+
   private static final Pattern PIN = Pattern.compile("([1-9]|1[0-5]):([0-9]{1,4})");
   private static final int RECORDS = 1;
   private static final Bytes NO_ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
@@ -77,7 +80,7 @@ public final class RestoreHandler {
 
   private void begin(ApiExchange call) {
     Bytes id = id(call);
-    long revision = floor(call);
+    long revision = floor(call, REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     SlotRule rule = new SlotRule(AdminParameters.flag(call, "hash-tags"), pins(call));
     DatabaseSet unused =
@@ -98,8 +101,8 @@ public final class RestoreHandler {
   }
 
   /** The backup's cluster has gone on after its {@code revision}. */
-  private static long floor(ApiExchange call) {
-    long saved = AdminParameters.number(call, "revision", REVISION_MAX);
+  private static long floor(ApiExchange call, long most) {
+    long saved = AdminParameters.number(call, "revision", most);
     return RevisionFloor.beyond(saved, System.currentTimeMillis());
   }
 
@@ -161,7 +164,7 @@ public final class RestoreHandler {
 
   /** It is an import without items, so that a node of 1.3.0 accepts it too. */
   private void raise(ApiExchange call) {
-    long revision = floor(call);
+    long revision = floor(call, IMPORTED_REVISION_MAX);
     if (!call.body().equals(ArchivePage.encodeItems(List.of()))) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "body");
     }
