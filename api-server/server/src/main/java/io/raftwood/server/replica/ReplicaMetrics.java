@@ -31,7 +31,7 @@ public final class ReplicaMetrics {
     status(
         registry,
         "store_revision",
-        "Commands applied since the group was created.",
+        "The group's revision. Each command raises it; pins, restores and recoveries make it jump.",
         s -> s.revision());
     gauge(registry, "raft_pending_commands", "Commands not yet applied.", g -> g.pendingCommands());
     gauge(registry, "store_disk_bytes", "Size on disk.", g -> g.figures().diskBytes());
