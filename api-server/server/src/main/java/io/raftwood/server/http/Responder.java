@@ -67,6 +67,9 @@ public final class Responder {
     Bytes body = body(row, reply);
     HeaderMap headers = introduce(exchange);
     headers.put(Headers.CONTENT_TYPE, contentType(row, reply));
+    if (reply.isGzipped()) {
+      headers.put(Headers.CONTENT_ENCODING, "gzip");
+    }
     // In a 304, the length would be taken for that of the value.
     if (row.status() != StatusCodes.NOT_MODIFIED) {
       headers.put(Headers.CONTENT_LENGTH, Integer.toString(body.length() + reply.moreBytes()));

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.server.http.RawClient.Response;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +20,8 @@ class ConsoleFilesTest {
   private static final Pattern PART =
       Pattern.compile("(?:src|href)=\"(/[^\"]+)\"|(?:from |import\\()'\\./([^']+)'");
 
-  /** With the screens that are loaded on demand. */
-  private static final int BYTES_MAX = 150_000;
+  /** As they are sent to a browser, with the screens that are loaded on demand. */
+  private static final int BYTES_MAX = 100_000;
 
   private final TestServer server;
 
@@ -36,12 +38,18 @@ class ConsoleFilesTest {
   void everythingIsThereSmallAndFromThisNode() throws IOException {
     Map<String, String> loaded = new LinkedHashMap<>();
     Deque<String> next = new ArrayDeque<>();
+    int sent = 0;
     next.add("/console");
     while (!next.isEmpty()) {
       String path = next.remove();
       Response response = server.ask("GET", path);
       assertThat(response.status()).as(path).isEqualTo(200);
       loaded.put(path, response.text());
+      Response packed = server.ask("GET", path, "Accept-Encoding: gzip, deflate, br");
+      assertThat(packed.header("Content-Encoding")).as(path).isEqualTo("gzip");
+      assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.body())))
+          .hasBinaryContent(response.body());
+      sent += packed.body().length;
       Matcher parts = PART.matcher(response.text());
       while (parts.find()) {
         String part = parts.group(1) == null ? "/console/" + parts.group(2) : parts.group(1);
@@ -52,7 +60,7 @@ class ConsoleFilesTest {
     }
     assertThat(loaded.keySet())
         .contains("/console/console.css", "/console/record.js", "/console/types.js");
-    assertThat(loaded.values().stream().mapToInt(String::length).sum()).isLessThan(BYTES_MAX);
+    assertThat(sent).isLessThan(BYTES_MAX);
     loaded.forEach((path, text) ->
         assertThat(text.replace("http://www.w3.org/2000/svg", ""))
             .as(path)

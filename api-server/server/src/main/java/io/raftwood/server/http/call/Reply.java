@@ -35,6 +35,7 @@ public record Reply(
   /** The content type of hustdb's responses. */
   public static final String TEXT = "text/plain";
 
+  private static final String GZIP = "gzip";
   private static final long MILLIS = 1000;
 
   /**
@@ -107,6 +108,26 @@ public record Reply(
   public static Reply body(Outcome outcome, Bytes body, String contentType) {
     return new Reply(
         outcome, "", 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, body, contentType, List.of(), 0);
+  }
+
+  /** A success whose body is compressed already. */
+  public static Reply gzipped(Bytes body, String contentType) {
+    return new Reply(
+        Outcome.OK,
+        GZIP,
+        0,
+        -1,
+        Freshness.UNSAID,
+        0,
+        Copies.UNSAID,
+        body,
+        contentType,
+        List.of(),
+        0);
+  }
+
+  public boolean isGzipped() {
+    return outcome == Outcome.OK && detail.equals(GZIP);
   }
 
   /** A success whose body is all of {@code pieces}, at least one. */

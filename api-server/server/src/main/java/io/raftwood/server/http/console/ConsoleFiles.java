@@ -2,15 +2,19 @@ package io.raftwood.server.http.console;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * {@code console}, the files of its page, and {@code openapi.json}. They hold no data: the page
@@ -20,17 +24,8 @@ public final class ConsoleFiles {
   private static final String PAGE = "index.html";
   private static final String DESCRIPTION = "openapi.json";
 
-  /**
-   * A script's comments, its needless spaces, and as {@code kept} its literals. Where a template or
-   * a regular expression may begin, the rest of the line counts as one; none may span two lines.
-   */
-  private static final Pattern NEEDLESS =
-      Pattern.compile(
-          """
-          (?mx) /\\*\\*(?s:.*?)\\*/\\ ? | //.*
-          | (?<kept> '(?:[^'\\\\\\n]++|\\\\.)*+' | [`"/].* )
-          | ^\\ + | \\ +(?=[,(){}=:;?&|<>+]) | (?<=[,(){}=:;?&|<>+])\\ +
-          """);
+  /** Browsers give it no weight, and one of 0 would refuse it. */
+  private static final Pattern GZIP = Pattern.compile("\\bgzip *(,|$)");
 
   /** The files that the page loads. */
   private static final List<String> PARTS =
@@ -84,19 +79,23 @@ public final class ConsoleFiles {
   }
 
   private static Route file(String path, String name) {
-    Reply reply = Reply.body(Outcome.OK, minified(name), type(name));
-    return new Route(
-        "/" + path, "console", OutcomeGroup.CONSOLE, false, "GET", call -> call.respond(reply));
+    Reply plain = Reply.body(Outcome.OK, read(name), type(name));
+    Reply gzipped = Reply.gzipped(gzip(plain.body()), type(name));
+    Consumer<ApiExchange> handler =
+        call ->
+            call.respond(
+                GZIP.matcher(call.header("Accept-Encoding").orElse("")).find() ? gzipped : plain);
+    return new Route("/" + path, "console", OutcomeGroup.CONSOLE, false, "GET", handler);
   }
 
-  private static Bytes minified(String name) {
-    String text = read(name).toUtf8();
-    if (name.endsWith(".js")) {
-      text = NEEDLESS.matcher(text).replaceAll("${kept}").replaceAll("\n+", "\n");
-    } else if (name.endsWith(".css")) {
-      text = text.replaceAll("(?<=[{:;,\n])\\s+| (?=[{}])", "");
+  private static Bytes gzip(Bytes content) {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      out.write(content.unsafeArray());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return Bytes.utf8(text);
+    return Bytes.wrap(packed.toByteArray());
   }
 
   private static Bytes read(String name) {
