@@ -30,6 +30,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -349,9 +351,19 @@ class FormerDataIT {
     }
   }
 
+  @Test
+  void theLastReleasesBackupByDatabase() throws Exception {
+    importByDatabase(fixtures().getLast());
+  }
+
   @ParameterizedTest
   @MethodSource("fixtures")
+  @Tag("release")
   void aBackupByDatabase(Fixture fixture) throws Exception {
+    importByDatabase(fixture);
+  }
+
+  private void importByDatabase(Fixture fixture) throws Exception {
     String importing = "import " + copy(fixture.commit() + "/cluster.backup");
     List<String> all = lines(fixture.commit(), AS_IMPORTED);
     Map<Integer, List<String>> keys =
