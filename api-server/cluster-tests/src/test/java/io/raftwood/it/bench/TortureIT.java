@@ -245,7 +245,7 @@ class TortureIT {
     TortureProcess.Ending ending =
         defective(
             "drop-change,drop-message",
-            "--workload watch,locks,pubsub --fault none --duration 8".split(" "));
+            "--workload watch,locks,pubsub --fault none --duration 30".split(" "));
     assertThat(ending.text())
         .contains(
             "FAILED watch: every change once, in order",
