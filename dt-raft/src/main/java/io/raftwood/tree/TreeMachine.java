@@ -11,7 +11,6 @@ import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.storage.Keyspace;
-import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
@@ -107,15 +106,7 @@ public final class TreeMachine implements TransactionalMachine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    TreeQuery decoded = TreeQueryCodec.decode(query);
-    InnerRowCache cache = known.get(context.database());
-    if (decoded instanceof TreeQuery.Get) {
-      // A snapshot would flush all buffered rows and bypass their cache.
-      return reply(context, cache, decoded);
-    }
-    try (StorageSnapshot moment = context.view().moment()) {
-      return reply(context.with(moment), cache, decoded);
-    }
+    return reply(context, known.get(context.database()), TreeQueryCodec.decode(query));
   }
 
   private static Bytes reply(QueryContext context, InnerRowCache known, TreeQuery query) {

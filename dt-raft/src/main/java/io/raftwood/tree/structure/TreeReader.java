@@ -88,11 +88,12 @@ public record TreeReader(StorageView view, TreeHandle place) {
     KeyRange all = TreeRowKeys.entries(place.tree());
     Bytes from = query.from();
     Bytes to = query.to();
+    int least = query.limit() + 1;
     if (query.reverse()) {
       Optional<Bytes> end =
           from.isEmpty() ? all.to() : Optional.of(TreeRowKeys.entry(place.tree(), from));
-      return view.scanBackward(new KeyRange(TreeRowKeys.entry(place.tree(), to), end));
+      return view.first(new KeyRange(TreeRowKeys.entry(place.tree(), to), end), true, least);
     }
-    return view.scan(TreeRowKeys.entries(place.tree(), new TreeBounds(from, to)));
+    return view.first(TreeRowKeys.entries(place.tree(), new TreeBounds(from, to)), false, least);
   }
 }

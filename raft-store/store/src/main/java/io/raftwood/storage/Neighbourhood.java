@@ -7,10 +7,10 @@ import java.util.Optional;
 final class Neighbourhood {
   private Neighbourhood() {}
 
+  /** Both cursors of {@code view} must show the same moment. */
   static Neighbours walk(StorageView view, KeyRange range, Bytes point) {
-    try (StorageSnapshot moment = view.moment();
-        StorageCursor down = moment.scanBackward(below(range, point));
-        StorageCursor up = moment.scan(from(range, point))) {
+    try (StorageCursor down = view.first(below(range, point), true, 1);
+        StorageCursor up = view.first(from(range, point), false, 2)) {
       Optional<Bytes> below = next(down);
       Optional<Bytes> found = next(up);
       boolean exact = found.filter(point::equals).isPresent();

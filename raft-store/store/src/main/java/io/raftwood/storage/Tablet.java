@@ -1,5 +1,6 @@
 package io.raftwood.storage;
 
+import io.raftwood.bytes.Bytes;
 import java.nio.file.Path;
 
 /**
@@ -38,6 +39,13 @@ public interface Tablet extends StorageView, AutoCloseable {
 
   /** A consistent view of this moment. */
   StorageSnapshot snapshot();
+
+  @Override
+  default Neighbours neighbours(KeyRange range, Bytes point) {
+    try (StorageSnapshot moment = moment()) {
+      return moment.neighbours(range, point);
+    }
+  }
 
   @Override
   default StorageSnapshot moment() {

@@ -89,7 +89,7 @@ class RowBudgetsTest {
       6  3  0  /zrevrange 20
       10  1 10  /delrange h
       5  0  3  /insert new
-      1  1  0  /seek m100
+      1  2  0  /seek m100
       4  0  1  /dt/put new
       24  1 23  /dt/delrange m15
       1  1  0  /dt/count m1

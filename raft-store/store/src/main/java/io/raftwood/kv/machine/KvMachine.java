@@ -101,32 +101,28 @@ public final class KvMachine implements TransactionalMachine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
-      // So few reads are cheaper than a snapshot.
-      return reply(context, query);
-    }
-    try (StorageSnapshot moment = context.view().moment()) {
-      return reply(context.with(moment), query);
-    }
-  }
-
-  /** Needs no snapshot: once all records are in name order, they never move again. */
-  private static boolean isOneWalk(QueryContext context, Bytes query) {
-    return KvQueryCodec.isRange(query)
-        && RecordLocation.isByName(context.level())
-        && !RecordMove.isInProgress(context.view());
-  }
-
-  private static Bytes reply(QueryContext context, Bytes query) {
     return KvResultCodec.encode(KvQueryCodec.decode(query).dispatch(new RecordReader(context)));
   }
 
   /** Transactions saw objects at earlier levels than other queries did. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
-    return isOfObject(context, query)
-        ? KvResultCodec.encode(new KvResult.WrongKind())
-        : query(context, query);
+    if (isOfObject(context, query)) {
+      return KvResultCodec.encode(new KvResult.WrongKind());
+    }
+    if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
+      return query(context, query);
+    }
+    // The charge depends on this view, since it hides the transaction's batch from the readers.
+    try (StorageSnapshot moment = context.view().moment()) {
+      return query(context.with(moment), query);
+    }
+  }
+
+  private static boolean isOneWalk(QueryContext context, Bytes query) {
+    return KvQueryCodec.isRange(query)
+        && RecordLocation.isByName(context.level())
+        && !RecordMove.isInProgress(context.view());
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
-import io.raftwood.storage.Neighbours;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
@@ -77,13 +76,6 @@ final class PinnedView implements StorageView {
   @Override
   public StorageCursor first(KeyRange range, boolean backward, int least) {
     return checked(tablet.first(range, backward, least));
-  }
-
-  @Override
-  public Neighbours neighbours(KeyRange range, Bytes point) {
-    Neighbours found = tablet.neighbours(range, point);
-    check();
-    return found;
   }
 
   @Override

@@ -157,7 +157,7 @@ public interface Machine {
   /**
    * Evaluates a query. Called from any thread, several at a time; changes nothing. All that the
    * context shows is of one position: a read of its view that a commit has overtaken throws, and
-   * the query begins again. A query with many reads asks for the view's {@link
+   * the query begins again. A query that is long to repeat asks for the view's {@link
    * io.raftwood.storage.StorageView#moment} first, which no commit disturbs.
    *
    * @return the encoded result
