@@ -41,6 +41,12 @@ final class CallStack {
     return slots[frame.base + slot];
   }
 
+  /** The value of a local, also if a closure has captured it. */
+  Object localValue(int slot) {
+    Object value = local(slot);
+    return value instanceof Cell cell ? cell.value : value;
+  }
+
   void setLocal(int slot, Object value) {
     slots[frame.base + slot] = value;
   }

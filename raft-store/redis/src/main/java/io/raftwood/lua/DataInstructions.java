@@ -20,15 +20,26 @@ final class DataInstructions {
     boolean holds(Operators operators, Object left, Object right);
   }
 
-  static Instruction constant(Object value) {
-    return stack -> stack.push(value);
+  record Constant(Object value) implements Instruction {
+    @Override
+    public void execute(CallStack stack) {
+      stack.push(value);
+    }
   }
 
-  static Instruction loadLocal(int slot) {
-    return stack -> {
-      Object value = stack.local(slot);
-      stack.push(value instanceof Cell cell ? cell.value : value);
-    };
+  record LoadLocal(int slot) implements Instruction {
+    @Override
+    public void execute(CallStack stack) {
+      stack.push(stack.localValue(slot));
+    }
+  }
+
+  record Compute(Arithmetic operator, Variable left, Variable right) implements Instruction {
+    @Override
+    public void execute(CallStack stack) {
+      Object second = stack.pop();
+      stack.push(stack.operators.arithmetic(operator, stack.pop(), second, left, right));
+    }
   }
 
   static Instruction storeLocal(int slot) {
@@ -123,13 +134,6 @@ final class DataInstructions {
     Cell cell = new Cell(stack.local(slot));
     stack.setLocal(slot, cell);
     return cell;
-  }
-
-  static Instruction arithmetic(Arithmetic operator, Variable left, Variable right) {
-    return stack -> {
-      Object second = stack.pop();
-      stack.push(stack.operators.arithmetic(operator, stack.pop(), second, left, right));
-    };
   }
 
   static Instruction compare(Relation relation) {

@@ -82,7 +82,7 @@ final class ExpressionParser {
   void adjustTo(int height) {
     FunctionBuilder function = parser.function;
     while (function.height() < height) {
-      function.emit(DataInstructions.constant(null), 1);
+      function.emit(new DataInstructions.Constant(null), 1);
     }
     if (function.height() > height) {
       function.emit(ControlInstructions.truncate(height), height - function.height());
@@ -123,7 +123,7 @@ final class ExpressionParser {
       concatenation(left);
     } else if (ARITHMETIC.containsKey(operator)) {
       Variable right = function.push(above(operator.equals("^") ? level - 1 : level));
-      function.emit(DataInstructions.arithmetic(ARITHMETIC.get(operator), left, right), -1);
+      function.emit(new DataInstructions.Compute(ARITHMETIC.get(operator), left, right), -1);
     } else if (COMPARISONS.containsKey(operator)) {
       function.push(above(level));
       function.emit(COMPARISONS.get(operator), -1);
@@ -160,7 +160,7 @@ final class ExpressionParser {
   }
 
   private Expression constant(Object value) {
-    parser.function.emit(DataInstructions.constant(value), 1);
+    parser.function.emit(new DataInstructions.Constant(value), 1);
     return value instanceof String text ? new Expression.Literal(text) : Expression.Value.UNNAMED;
   }
 

@@ -136,7 +136,7 @@ final class FunctionBuilder {
       return new Expression.Assignable(
           new Variable("local", name),
           0,
-          DataInstructions.loadLocal(slot),
+          new DataInstructions.LoadLocal(slot),
           DataInstructions.storeLocal(slot));
     }
     int index = upvalue(name);
@@ -210,7 +210,7 @@ final class FunctionBuilder {
     parser.function = enclosing;
     return new Prototype(
         parser.chunkName(),
-        code.stream().map(Emitted::instruction).toArray(Instruction[]::new),
+        Formula.fuse(code.stream().map(Emitted::instruction).toArray(Instruction[]::new)),
         code.stream().mapToInt(Emitted::line).toArray(),
         parameters,
         varargs,

@@ -191,7 +191,7 @@ final class StatementParser {
     if (parser.accept(",")) {
       expressions.value();
     } else {
-      function.emit(DataInstructions.constant(1.0), 1);
+      function.emit(new DataInstructions.Constant(1.0), 1);
     }
     function.emit(ControlInstructions.prepareNumericFor(slot), 0, parser.line());
     function.declare(LOOP_STATE);
@@ -209,7 +209,7 @@ final class StatementParser {
     function.declare(LOOP_STATE);
     Label round = beginRound();
     for (int i = 0; i < LOOP_STATE.size(); i++) {
-      function.emit(DataInstructions.loadLocal(slot + i), 1);
+      function.emit(new DataInstructions.LoadLocal(slot + i), 1);
     }
     function.pushSeveral(
         new Expression.Call(slot + LOOP_STATE.size(), Variable.ITERATOR, line), variables);
