@@ -20,6 +20,7 @@ public final class JsonValue implements Iterable<JsonValue> {
   private static final int STEPS_PER_VALUE = 4;
   private static final int BYTES_PER_STEP = 2;
   private static final int STEPS_PER_DIGIT = 8;
+  private static final int LONG_CHARACTERS_MAX = Long.toString(Long.MIN_VALUE).length();
 
   final byte[] text;
   final LongConsumer steps;
@@ -123,8 +124,7 @@ public final class JsonValue implements Iterable<JsonValue> {
 
   /** Its value, if it is a number of 64 bits that is written without fraction and exponent. */
   public OptionalLong integer() {
-    boolean isShort =
-        kind() == Kind.NUMBER && end() - start <= Long.toString(Long.MIN_VALUE).length();
+    boolean isShort = kind() == Kind.NUMBER && end() - start <= LONG_CHARACTERS_MAX;
     return isShort ? RedisNumbers.whole(text()) : OptionalLong.empty();
   }
 

@@ -207,12 +207,23 @@ final class PathParser {
     return (child, search) -> {
       for (List<BiPredicate<JsonValue, Search>> terms : alternatives) {
         steps.accept((long) STEPS_PER_BYTE * terms.size());
-        if (terms.stream().allMatch(term -> term.test(child, search))) {
+        if (allHold(terms, child, search)) {
           return true;
         }
       }
       return false;
     };
+  }
+
+  /** This runs for each child, where a stream would cost as much as the terms. */
+  private static boolean allHold(
+      List<BiPredicate<JsonValue, Search>> terms, JsonValue child, Search search) {
+    for (BiPredicate<JsonValue, Search> term : terms) {
+      if (!term.test(child, search)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private BiPredicate<JsonValue, Search> term() {

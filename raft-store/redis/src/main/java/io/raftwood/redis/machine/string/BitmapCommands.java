@@ -16,6 +16,8 @@ import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -107,9 +109,18 @@ public final class BitmapCommands {
     }
     BitRange range = countedRange(value.get(), arguments);
     Bytes part = examine(context, value.get(), range);
+    ByteBuffer words = ByteBuffer.wrap(part.unsafeArray()).order(ByteOrder.nativeOrder());
     long count = 0;
-    for (int at = range.firstByte(); at <= range.lastByte(); at++) {
-      count += Integer.bitCount(part.at(at - range.firstByte()) & range.mask(at));
+    int at = 0;
+    while (at < part.length()) {
+      // Only the first and the last byte can have bits outside the range.
+      if (at > 0 && at + Long.BYTES < part.length()) {
+        count += Long.bitCount(words.getLong(at));
+        at += Long.BYTES;
+      } else {
+        count += Integer.bitCount(part.at(at) & range.mask(range.firstByte() + at));
+        at++;
+      }
     }
     return new RedisReply.Number(count);
   }

@@ -57,8 +57,13 @@ final class HyperLogLog {
   private static final RedisReply.Error CORRUPT =
       new RedisReply.Error("INVALIDOBJ", "Corrupted HLL object detected");
 
-  private final byte[] registers = new byte[REGISTERS];
   private final WorkAccount account;
+
+  /** A byte for each register; null until {@link #unpack}. */
+  private byte[] registers;
+
+  /** The dense string that is all of the sketch, until {@link #unpack}; else null. */
+  private byte[] packed;
 
   /** The encoding never changes back from dense to sparse. */
   private boolean dense;
@@ -92,16 +97,32 @@ final class HyperLogLog {
 
   /** Adds the elements of {@code value}, whose header is valid. */
   void merge(Bytes value) {
-    if (value.at(ENCODING_AT) == DENSE) {
-      mergeDense(value);
-    } else {
+    if (value.at(ENCODING_AT) != DENSE) {
       mergeSparse(value);
+      return;
+    }
+    account.steps(STEPS_PER_PASS);
+    dense = true;
+    if (registers == null && packed == null) {
+      // An addition touches one register, and need not unpack the others.
+      packed = value.unsafeArray().clone();
+    } else {
+      unpack();
+      mergeDense(value);
+    }
+  }
+
+  private void unpack() {
+    if (registers == null) {
+      registers = new byte[REGISTERS];
+    }
+    if (packed != null) {
+      mergeDense(Bytes.wrap(packed));
+      packed = null;
     }
   }
 
   private void mergeDense(Bytes value) {
-    account.steps(STEPS_PER_PASS);
-    dense = true;
     for (int index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
       int four = value.at(at) | (value.at(at + 1) << 8) | (value.at(at + 2) << 16);
       for (int i = 0; i < 4; i++) {
@@ -112,6 +133,7 @@ final class HyperLogLog {
 
   private void mergeSparse(Bytes value) {
     account.steps(Math.min(value.length(), 2 * REGISTERS));
+    unpack();
     int index = 0;
     int at = HEADER_BYTES;
     while (at < value.length() && index < REGISTERS) {
@@ -138,7 +160,27 @@ final class HyperLogLog {
     account.steps(STEPS_PER_ELEMENT + element.length() / Long.BYTES);
     long hash = murmurHash64A(element);
     int rank = Long.numberOfTrailingZeros((hash >>> INDEX_BITS) | (1L << RANK_BITS)) + 1;
-    return raise((int) (hash & (REGISTERS - 1)), rank);
+    int index = (int) (hash & (REGISTERS - 1));
+    if (packed != null) {
+      return raisePacked(index, rank);
+    }
+    unpack();
+    return raise(index, rank);
+  }
+
+  private boolean raisePacked(int index, int rank) {
+    int at = HEADER_BYTES + index / 4 * 3;
+    int shift = 6 * (index % 4);
+    int four = (packed[at] & 0xff) | ((packed[at + 1] & 0xff) << 8) | (packed[at + 2] << 16);
+    int old = (four >> shift) & 0x3f;
+    if (rank <= old) {
+      return false;
+    }
+    four ^= (old ^ rank) << shift;
+    for (int i = 0; i < 3; i++) {
+      packed[at + i] = (byte) (four >> (Byte.SIZE * i));
+    }
+    return true;
   }
 
   private boolean raise(int index, int rank) {
@@ -171,6 +213,7 @@ final class HyperLogLog {
   /** The number of distinct elements, by Ertl's improved estimator. */
   long count() {
     account.steps(2 * STEPS_PER_PASS);
+    unpack();
     int[] histogram = new int[Long.SIZE];
     for (byte register : registers) {
       histogram[register]++;
@@ -218,6 +261,11 @@ final class HyperLogLog {
     account.steps(2 * STEPS_PER_PASS);
     ByteBuffer out = ByteBuffer.allocate(DENSE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     out.put(MAGIC.unsafeArray()).putInt(SPARSE).putLong(Long.MIN_VALUE);
+    if (packed != null) {
+      out.put(ENCODING_AT, (byte) DENSE).put(packed, HEADER_BYTES, DENSE_BYTES - HEADER_BYTES);
+      return Bytes.wrap(out.array());
+    }
+    unpack();
     if (!dense && encodeSparse(out)) {
       return Bytes.wrap(Arrays.copyOf(out.array(), out.position()));
     }
