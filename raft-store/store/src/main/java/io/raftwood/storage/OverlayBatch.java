@@ -44,8 +44,11 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** The changed rows, in the order of their first changes. */
   private final List<Row> changes = new ArrayList<>();
 
-  /** The changed rows by key, built on demand: most batches see no cursor, and sorting is slow. */
-  private Optional<NavigableMap<Bytes, Row>> sorted = Optional.empty();
+  /** The changed rows by key, as of the last step of a cursor: sorting is slow. */
+  private final NavigableMap<Bytes, Row> sorted = new TreeMap<>();
+
+  /** How many of the first {@link #changes} are in {@link #sorted}. */
+  private int changesSorted;
 
   /** The undo log of rows that were changed both before the savepoint and after it. */
   private final List<Overwritten> overwritten = new ArrayList<>();
@@ -182,7 +185,6 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     usage.copiedBytes += key.length() + (long) length(value);
     if (row.savepoint == 0) {
       changes.add(row);
-      sorted.ifPresent(byKey -> byKey.put(key, row));
     } else if (row.savepoint != savepoint) {
       overwritten.add(new Overwritten(row, row.value));
       usage.undoBytes += MemoryMeter.footprint(length(row.value));
@@ -229,6 +231,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   public void dropNeedlessDeletions() {
     if (!unused.isEmpty() || !cleared.isEmpty()) {
       changes.removeIf(row -> row.value.isEmpty() && isAbsentBelow(row.key));
+      forgetOrder();
     }
   }
 
@@ -252,9 +255,10 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
       rows.remove(row.key);
       usage.changedBytes -= heapBytes(row.key, row.value);
       mayHaveRow(row.key);
-      sorted.ifPresent(byKey -> byKey.remove(row.key));
+      sorted.remove(row.key);
     }
     later.clear();
+    changesSorted = Math.min(changesSorted, changes.size());
   }
 
   @Override
@@ -273,7 +277,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     }
     cleared.forEach(target::deleteRange);
     rows.clear();
-    sorted = Optional.empty();
+    forgetOrder();
     for (int i = 0; i < changes.size(); i++) {
       Row row = changes.set(i, null);
       row.value.ifPresentOrElse(value -> target.put(row.key, value), () -> target.delete(row.key));
@@ -329,12 +333,16 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   private NavigableMap<Bytes, Row> sorted() {
-    if (sorted.isEmpty()) {
-      NavigableMap<Bytes, Row> byKey = new TreeMap<>();
-      changes.forEach(row -> byKey.put(row.key, row));
-      sorted = Optional.of(byKey);
+    while (changesSorted < changes.size()) {
+      Row row = changes.get(changesSorted++);
+      sorted.put(row.key, row);
     }
-    return sorted.get();
+    return sorted;
+  }
+
+  private void forgetOrder() {
+    sorted.clear();
+    changesSorted = 0;
   }
 
   @Override
