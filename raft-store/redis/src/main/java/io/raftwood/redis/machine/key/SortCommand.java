@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 
 /** One {@code SORT} of a list, a set or a sorted set. Without {@code STORE} it is a read. */
@@ -56,6 +57,9 @@ public final class SortCommand {
   private static final int COMPARED_BYTES_PER_STEP = 32;
   private static final int COPIED_BYTES_PER_STEP = 4;
   private static final int STEPS_PER_NUMBER = 100;
+
+  /** A heap finds the first items faster than a sort if they are such a small part. */
+  private static final int ITEMS_PER_SELECTED = 16;
 
   private static final Comparator<Item> ASCENDING =
       Comparator.comparingDouble(Item::number)
@@ -186,8 +190,29 @@ public final class SortCommand {
           : new SortedSet(set, limit).members(selection).stream().map(Scored::member).toList();
     }
     List<Item> items = items(set);
-    items.sort(order(set));
-    return items.stream().skip(first).limit(length).map(Item::member).toList();
+    return least(items, order(set), (int) (first + length)).stream()
+        .skip(first)
+        .limit(length)
+        .map(Item::member)
+        .toList();
+  }
+
+  /** The first {@code count} items in their order, and perhaps the later ones. */
+  private static List<Item> least(List<Item> items, Comparator<Item> order, int count) {
+    if (count >= items.size() / ITEMS_PER_SELECTED) {
+      items.sort(order);
+      return items;
+    }
+    PriorityQueue<Item> kept = new PriorityQueue<>(order.reversed());
+    for (Item item : items) {
+      if (kept.isEmpty() || kept.size() < count || order.compare(item, kept.element()) < 0) {
+        kept.add(item);
+      }
+      if (kept.size() > count) {
+        kept.remove();
+      }
+    }
+    return kept.stream().sorted(order).toList();
   }
 
   /**
