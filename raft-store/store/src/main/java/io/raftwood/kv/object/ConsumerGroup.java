@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.redis.StreamId;
 import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.kv.redis.StreamPart.Pending;
+import io.raftwood.raft.machine.AscendingLookups;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -129,8 +130,10 @@ public sealed class ConsumerGroup permits StoredGroup {
 
   /** Walks over one consumer's pending entries from {@code from} on. */
   public boolean pending(Member consumer, StreamId from, Predicate<Pending> more) {
-    return consumer.pending.walk(
-        view, from, link -> more.test(findPending(link.id()).orElseThrow()));
+    try (AscendingLookups rows = pending.lookups(view)) {
+      return consumer.pending.walk(
+          view, from, link -> more.test(decode(pending.get(rows, link.id()))));
+    }
   }
 
   private Pending decode(IdChain.Link link) {

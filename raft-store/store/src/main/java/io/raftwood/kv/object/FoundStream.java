@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A stream as its view shows it; its rows are described in {@code docs/internals/formats}. A walk
@@ -86,6 +87,11 @@ public sealed class FoundStream permits StoredStream {
 
   public Optional<Entry> entry(StreamId id) {
     return entryRow(id).map(row -> Entry.read(id, reader(row)));
+  }
+
+  /** Like {@link #entry}, but the entry is decoded only on demand. */
+  public Optional<Supplier<Entry>> lazyEntry(StreamId id) {
+    return entryRow(id).map(row -> () -> Entry.read(id, reader(row)));
   }
 
   public boolean has(StreamId id) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.redis.StreamId;
+import io.raftwood.raft.machine.AscendingLookups;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -15,7 +16,8 @@ import java.util.function.Predicate;
 /**
  * A doubly linked list of rows, ordered by stream ID. Pending entries are acknowledged in any
  * order, so one that is not would keep a floor down, and a scan would step over the tombstones of
- * all that came after it. A walk along the links meets none.
+ * all that came after it. A walk along the links meets none; only a query's long walk goes on by a
+ * cursor.
  *
  * @param prefix of the keys of its rows
  * @param first {@link StreamId#MIN} if there is none; so with {@code last} and in links
@@ -57,14 +59,28 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
    * Shows the links from {@code from} on while {@code more} holds; returns whether it saw them all.
    */
   boolean walk(StorageView view, StreamId from, Predicate<Link> more) {
-    for (StreamId at = ceiling(view, from); !at.equals(NONE); ) {
-      Link link = get(view, at);
-      if (!more.test(link)) {
-        return false;
+    try (AscendingLookups rows = lookups(view)) {
+      for (StreamId at = ceiling(view, from); !at.equals(NONE); ) {
+        Link link = get(rows, at);
+        if (!more.test(link)) {
+          return false;
+        }
+        at = link.next();
       }
-      at = link.next();
     }
     return true;
+  }
+
+  /** For {@link #get(AscendingLookups, StreamId)}. A command may change the chain that it walks. */
+  AscendingLookups lookups(StorageView view) {
+    return view instanceof StorageBatch
+        ? AscendingLookups.oneByOne(view)
+        : AscendingLookups.within(view, KeyRange.of(key(first), FoundStream.behind(key(last))));
+  }
+
+  /** The link of {@code id}, which the chain has. */
+  Link get(AscendingLookups rows, StreamId id) {
+    return Link.decode(id, rows.get(key(id)).orElseThrow(() -> missing(id)));
   }
 
   /** The first ID in the chain that is not before {@code id}. */
@@ -139,8 +155,11 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
   }
 
   private Link get(StorageView view, StreamId id) {
-    return find(view, id)
-        .orElseThrow(() -> new StorageException("the pending entry " + id + " has no row"));
+    return find(view, id).orElseThrow(() -> missing(id));
+  }
+
+  private static StorageException missing(StreamId id) {
+    return new StorageException("the pending entry " + id + " has no row");
   }
 
   private void store(StorageBatch batch, Link link) {
@@ -149,6 +168,7 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
   }
 
   private Bytes key(StreamId id) {
-    return prefix.concat(id.bytes());
+    ByteWriter key = new ByteWriter(prefix.length() + 2 * Long.BYTES).raw(prefix);
+    return key.u64(id.millis()).u64(id.sequence()).toBytes();
   }
 }

@@ -129,6 +129,12 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
     return found;
   }
 
+  /** In a transaction, the price of a row depends on whether it was looked up before. */
+  @Override
+  boolean mayScanForLookups() {
+    return own == Own.NONE;
+  }
+
   void chargeCached(int keyBytes, int valueBytes) {
     long copied = copies ? valueBytes : 0;
     account().cachedRow(keyBytes, valueBytes);

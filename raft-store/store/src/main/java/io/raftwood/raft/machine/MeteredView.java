@@ -40,6 +40,18 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
     return new MeteredView(view.unprefixed(), account);
   }
 
+  StorageView unmetered() {
+    return view;
+  }
+
+  /**
+   * Whether {@link AscendingLookups} may read by a cursor. A short query is better off with the row
+   * cache, and a cursor would write out the buffered rows.
+   */
+  boolean mayScanForLookups() {
+    return !account.isOfShortQuery();
+  }
+
   void charge(int keyBytes, int valueBytes) {
     account.row(keyBytes, valueBytes);
     // A command may keep every row for its reply, and encode it there.

@@ -47,6 +47,7 @@ public final class WorkLimit {
   private final EntryBudget budget;
   private final WorkAccount account;
   private final LevelLimits limits;
+  private final int level;
   private RedisReply.Error tooLong = LimitErrors.OBJECT_REPLY;
   private long looksLeft;
   private long bytesLeft = BYTES;
@@ -61,6 +62,7 @@ public final class WorkLimit {
     this.brief = brief;
     this.budget = budget;
     this.limits = LevelLimits.of(level);
+    this.level = level;
     this.looksLeft = brief ? SHORT_LOOKS : limits.elementsRead();
   }
 
@@ -117,9 +119,21 @@ public final class WorkLimit {
     return account.isLegacy();
   }
 
+  /** The feature level, on which prices depend. */
+  public int level() {
+    return level;
+  }
+
   /** Whether {@code name} matches; the steps are charged to the call. */
   public boolean matches(GlobPattern pattern, Bytes name) {
     return pattern.matches(name, account::steps);
+  }
+
+  /** Gives up at once if the limit is brief, and too small to examine {@code count} elements. */
+  public void expect(long count) {
+    if (brief && count > looksLeft) {
+      throw new RefusedException(RedisErrors.LONG);
+    }
   }
 
   /** Charges for examining one element. */

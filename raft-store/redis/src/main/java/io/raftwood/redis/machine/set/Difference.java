@@ -3,6 +3,7 @@ package io.raftwood.redis.machine.set;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.object.MemberLookups;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.machine.command.WorkLimit;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ public record Difference(
    * @return whether it wanted more after the last one
    */
   public boolean forEach(BiPredicate<Bytes, Bytes> taker) {
+    workLimit.expect(first.size());
     // Earlier builds look up one member after another.
     long chunkBytes = workLimit.isLegacy() ? 0 : CHUNK_BYTES;
     Map<Bytes, Bytes> chunk = new LinkedHashMap<>();
@@ -59,8 +61,15 @@ public record Difference(
   }
 
   private void subtract(Map<Bytes, Bytes> chunk, Optional<FoundObject> other) {
-    if (other.isEmpty() || other.get().size() >= chunk.size()) {
-      chunk.keySet().removeIf(member -> has(other, member));
+    if (other.isEmpty()) {
+      chunk.keySet().forEach(member -> workLimit.look());
+      return;
+    }
+    if (other.get().size() >= chunk.size()) {
+      // A chunk covers only its share of the places, so the density is that of the whole sets.
+      try (MemberLookups members = new MemberLookups(other.get(), first.size())) {
+        chunk.keySet().removeIf(member -> has(members, member));
+      }
       return;
     }
     try (Elements members = other.get().all()) {
@@ -71,8 +80,8 @@ public record Difference(
     }
   }
 
-  private boolean has(Optional<FoundObject> set, Bytes member) {
+  private boolean has(MemberLookups set, Bytes member) {
     workLimit.look();
-    return set.isPresent() && set.get().has(member);
+    return set.get(member).isPresent();
   }
 }

@@ -12,7 +12,6 @@ import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
-import io.raftwood.redis.SetOperation;
 import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.command.SeededNumbers;
 import io.raftwood.redis.machine.command.WorkLimit;
@@ -79,6 +78,7 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
     List<RedisReply> parts = new ArrayList<>();
     Optional<FoundObject> object = names.object(query.key(), query.type());
     if (object.isPresent()) {
+      workLimit.expect(object.get().size());
       try (Elements elements = object.get().all()) {
         while (elements.next()) {
           workLimit.look();
@@ -226,10 +226,8 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
 
   @Override
   public RedisReply countCommon(ObjectRead.CountCommon query) {
-    long[] count = {0};
-    new SetAlgebra(names, query.keys(), workLimit)
-        .forEach(SetOperation.INTERSECTION, member -> ++count[0] != query.limit());
-    return new RedisReply.Number(count[0]);
+    return new RedisReply.Number(
+        new SetAlgebra(names, query.keys(), workLimit).countCommon(query.limit()));
   }
 
   @Override

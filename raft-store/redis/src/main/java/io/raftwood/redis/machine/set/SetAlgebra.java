@@ -40,14 +40,22 @@ final class SetAlgebra {
    */
   void forEach(SetOperation operation, Predicate<Bytes> taker) {
     switch (operation) {
-      case INTERSECTION -> intersect(taker);
+      case INTERSECTION -> intersect(true, taker);
       case DIFFERENCE -> sets.get(0).ifPresent(first -> subtract(first, present(1), taker));
       case UNION -> unite(taker);
     }
   }
 
+  /** How many members the intersection has; stops at {@code limit}, unless that is 0. */
+  long countCommon(long limit) {
+    long[] count = {0};
+    intersect(limit == 0, member -> ++count[0] != limit);
+    return count[0];
+  }
+
   private void unite(Predicate<Bytes> taker) {
     List<Optional<FoundObject>> present = present(0);
+    workLimit.expect(present.stream().mapToLong(set -> set.orElseThrow().size()).sum());
     // This set is bounded: the taker keeps the same members, under a limit.
     Set<Bytes> taken = new HashSet<>();
     boolean more = true;
@@ -60,7 +68,7 @@ final class SetAlgebra {
     }
   }
 
-  private void intersect(Predicate<Bytes> taker) {
+  private void intersect(boolean whole, Predicate<Bytes> taker) {
     if (sets.stream().anyMatch(Optional::isEmpty)) {
       return;
     }
@@ -69,8 +77,11 @@ final class SetAlgebra {
             .map(Optional::get)
             .sorted(Comparator.comparingLong(FoundObject::size))
             .toList();
-    List<FoundObject> others = bySize.subList(1, bySize.size());
-    walk(bySize.get(0), member -> others.stream().allMatch(other -> has(other, member)), taker);
+    Intersection common = new Intersection(bySize, workLimit);
+    if (whole) {
+      common.expectAll();
+    }
+    common.forEach((member, values) -> taker.test(member));
   }
 
   /** The existing sets from index {@code from} on. */
@@ -97,10 +108,5 @@ final class SetAlgebra {
       }
     }
     return true;
-  }
-
-  private boolean has(FoundObject set, Bytes member) {
-    workLimit.look();
-    return set.has(member);
   }
 }

@@ -24,6 +24,7 @@ import io.raftwood.redis.syntax.StreamArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code XCLAIM} and {@code XAUTOCLAIM}. For one command. */
 public final class ClaimCommands {
@@ -178,11 +179,12 @@ public final class ClaimCommands {
     if (old.isEmpty() && !options.force) {
       return;
     }
-    Optional<Entry> entry = stream.entry(id);
+    // The stream's counters cannot tell that the entry is there: XSETID and imports set them.
+    Optional<Supplier<Entry>> entry = stream.lazyEntry(id);
     if (entry.isEmpty()) {
       old.ifPresent(this::forget);
     } else if (old.isEmpty() || old.get().idleMillis(options.nowMillis) >= options.minIdleMillis) {
-      assign(entry.get(), old.map(Pending::deliveries).orElse(1L));
+      assign(id, entry.get(), old.map(Pending::deliveries).orElse(1L));
     }
   }
 
@@ -192,15 +194,14 @@ public final class ClaimCommands {
     gone.add(replies.id(entry.id()));
   }
 
-  private void assign(Entry entry, long deliveriesBefore) {
+  private void assign(StreamId id, Supplier<Entry> entry, long deliveriesBefore) {
     if (claimed.isEmpty()) {
       Streams.see(context, stream, group, consumer);
     }
     long counted = options.justId ? deliveriesBefore : StreamPart.increment(deliveriesBefore);
     long deliveries = options.deliveries >= 0 ? options.deliveries : counted;
     Streams.chargePending(context, 1, consumer);
-    group.assign(
-        new Pending(group.name(), entry.id(), consumer, options.deliveredMillis, deliveries));
-    claimed.add(options.justId ? replies.id(entry.id()) : replies.entry(entry));
+    group.assign(new Pending(group.name(), id, consumer, options.deliveredMillis, deliveries));
+    claimed.add(options.justId ? replies.id(id) : replies.entry(entry.get()));
   }
 }

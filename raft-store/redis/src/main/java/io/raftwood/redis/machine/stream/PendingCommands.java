@@ -13,9 +13,11 @@ import io.raftwood.kv.redis.StreamId;
 import io.raftwood.kv.redis.StreamPart.Pending;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.Replay;
 import io.raftwood.redis.syntax.StreamArguments;
@@ -95,7 +97,7 @@ public final class PendingCommands {
             .orElseThrow(() -> Streams.noKeyOrGroup(key, name, ""));
     StreamReplies replies = StreamReplies.ofRead(context);
     return selection.isPresent()
-        ? list(replies, group, selection.get(), Streams.nowMillis(context))
+        ? list(context, replies, group, selection.get())
         : summary(replies, group);
   }
 
@@ -117,7 +119,13 @@ public final class PendingCommands {
   }
 
   private static RedisReply list(
-      StreamReplies replies, ConsumerGroup group, Selection wanted, long nowMillis) {
+      CommandContext context, StreamReplies replies, ConsumerGroup group, Selection wanted) {
+    long nowMillis = Streams.nowMillis(context);
+    // A long search is run again off the I/O thread, and by a cursor there, so it ends early here.
+    Runnable skipped =
+        context.mode() == Invocation.Mode.BRIEF
+            ? WorkLimit.brief(context.found().context())::look
+            : () -> {};
     List<RedisReply> listed = new ArrayList<>();
     Predicate<Pending> more =
         entry -> {
@@ -129,6 +137,8 @@ public final class PendingCommands {
                     replies.name(entry.consumer()),
                     number(entry.idleMillis(nowMillis)),
                     number(entry.deliveries())));
+          } else if (within) {
+            skipped.run();
           }
           return within;
         };

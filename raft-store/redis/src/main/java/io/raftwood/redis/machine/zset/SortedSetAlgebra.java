@@ -12,6 +12,7 @@ import io.raftwood.redis.SortedSetWrite.Scored;
 import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.machine.set.Difference;
+import io.raftwood.redis.machine.set.Intersection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 
 /**
@@ -87,6 +87,7 @@ final class SortedSetAlgebra {
   }
 
   private Map<Bytes, Double> union() {
+    workLimit.expect(sources.stream().mapToLong(Source::size).sum());
     Map<Bytes, Double> scores = new HashMap<>();
     for (Source source : sources) {
       if (source.set().isEmpty()) {
@@ -97,34 +98,32 @@ final class SortedSetAlgebra {
           workLimit.look();
           Bytes member = elements.name();
           double score = numberOr0(source.score(elements.value()));
-          if (!scores.containsKey(member)) {
+          int known = scores.size();
+          scores.merge(member, score, this::together);
+          if (scores.size() > known) {
             workLimit.take(member);
           }
-          scores.merge(member, score, this::together);
         }
       }
     }
     return scores;
   }
 
-  /** Looks for the members of the first set in all others. */
+  /** The sources are in the order of their sizes, so a missing one is the first. */
   private void intersect(long limit, List<Scored> taken) {
-    Source first = sources.get(0);
-    if (first.set().isEmpty()) {
+    if (sources.get(0).set().isEmpty()) {
       return;
     }
-    try (Elements elements = first.set().get().all()) {
-      while (taken.size() < limit && elements.next()) {
-        workLimit.look();
-        Bytes member = elements.name();
-        double own = numberOr0(first.score(elements.value()));
-        OptionalDouble score = common(member, own);
-        if (score.isPresent()) {
-          workLimit.take(member);
-          taken.add(new Scored(score.getAsDouble(), member));
-        }
-      }
+    Intersection common =
+        new Intersection(sources.stream().map(one -> one.set().orElseThrow()).toList(), workLimit);
+    if (limit == Long.MAX_VALUE) {
+      common.expectAll();
     }
+    common.forEach((member, values) -> {
+      workLimit.take(member);
+      taken.add(new Scored(score(values), member));
+      return taken.size() < limit;
+    });
   }
 
   private void subtract(List<Scored> taken) {
@@ -145,18 +144,13 @@ final class SortedSetAlgebra {
         });
   }
 
-  /** The score of a member if all others have it, too. */
-  private OptionalDouble common(Bytes member, double own) {
-    double score = own;
-    for (Source other : sources.subList(1, sources.size())) {
-      workLimit.look();
-      Optional<Bytes> value = other.set().flatMap(set -> set.get(member));
-      if (value.isEmpty()) {
-        return OptionalDouble.empty();
-      }
-      score = together(score, other.score(value.get()));
+  /** The score of a member that has these {@code values} in the sources. */
+  private double score(List<Bytes> values) {
+    double score = numberOr0(sources.get(0).score(values.get(0)));
+    for (int i = 1; i < values.size(); i++) {
+      score = together(score, sources.get(i).score(values.get(i)));
     }
-    return OptionalDouble.of(score);
+    return score;
   }
 
   private double together(double one, double other) {
