@@ -122,6 +122,8 @@ public enum Feature {
   RECORD_VERBS(10),
   /** Nodes tell each other whether they keep history, before a change that would end it. */
   HISTORY_GUARD(10),
+  /** The rank tree finds the offset of {@code LIMIT}, and is built at once for a stored result. */
+  RANK_SHORTCUTS(10),
 
   /** Databases 1 to 15 hold the tables, trees and cache entries of HTTP clients. */
   HTTP_DATABASES(10);

@@ -14,9 +14,11 @@ import io.raftwood.redis.syntax.Arguments;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +98,23 @@ class RedisComparisonIT {
   @Test
   void answersAboutSortedSetsAsRedisDoes() throws IOException {
     compare(new SortedSetCalls(new SplittableRandom(SEED))::next);
+  }
+
+  @Test
+  void answersAboutLargeCollectionsAsRedisDoes() throws IOException {
+    exact = true;
+    LargeCalls calls = new LargeCalls(new SplittableRandom(SEED));
+    Supplier<Stream<List<Bytes>>> round =
+        () -> Stream.concat(calls.data().stream(), Stream.generate(calls::next));
+    Deque<List<Bytes>> left = new ArrayDeque<>();
+    compare(
+        () -> {
+          if (left.isEmpty()) {
+            round.get().limit(CALLS_PER_ROUND).forEach(left::add);
+          }
+          return left.remove();
+        },
+        CALLS / 20);
   }
 
   @Test

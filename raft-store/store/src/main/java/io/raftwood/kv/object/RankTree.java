@@ -9,6 +9,7 @@ import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * A counted B+tree over ordered rows, for rank queries. A {@link RankBranch} has the counts of
@@ -22,6 +23,9 @@ import java.util.Optional;
 final class RankTree {
   /** Most rows of a part, which bounds the scan for a rank. */
   static final int ROWS_MAX = 256;
+
+  /** A branch is longer only if neighbouring rows share kibibytes of their keys. */
+  private static final int FREE_BYTES_MAX = 16 << 10;
 
   private static final long ROOT = 1;
 
@@ -48,12 +52,12 @@ final class RankTree {
   }
 
   /**
-   * Where the row of a rank is.
+   * A part at level 1.
    *
-   * @param place where to begin
-   * @param skip rows to pass by from there
+   * @param to where the next part begins; empty for the last one
+   * @param rank that of its first row
    */
-  record Start(Bytes place, long skip) {}
+  record Leaf(Bytes from, Optional<Bytes> to, long rank, long rows) {}
 
   private Bytes key(long number) {
     return new ByteWriter(branches.length() + Long.BYTES).raw(branches).u64(number).toBytes();
@@ -77,10 +81,45 @@ final class RankTree {
   void inserted(StorageBatch batch, Bytes place) {
     Optional<RankBranch> present = root(batch);
     if (present.isEmpty()) {
-      put(batch, ROOT, new RankBranch(1, List.of(new RankBranch.Part(Bytes.EMPTY, 0, 1))));
-      return;
+      begin(batch, 1);
+    } else {
+      insert(batch, present.get(), place, 1, (from, half) -> middle(batch, from, half));
     }
-    RankBranch root = insert(batch, present.get(), floor, place);
+  }
+
+  /**
+   * The first rows have been added at {@code places}, which ascend. Leaves the tree as single
+   * insertions would, but descends once for each part and scans nothing.
+   */
+  void filled(StorageBatch batch, List<Bytes> places) {
+    int counted = Math.min(places.size(), ROWS_MAX);
+    begin(batch, counted);
+    // The last part begins with this row, and is split when it has one more than it may.
+    for (int first = 0; counted < places.size(); first += ROWS_MAX / 2) {
+      int end = Math.min(places.size(), first + ROWS_MAX + 1);
+      int middle = first + ROWS_MAX / 2;
+      insert(
+          batch,
+          branch(batch, ROOT),
+          places.get(counted),
+          end - counted,
+          (from, half) -> shortest(places.get(middle - 1), places.get(middle)));
+      counted = end;
+    }
+  }
+
+  /** Finds where a part is split. */
+  private interface Middle {
+    /** The separator after the first {@code half} rows of the part that begins at {@code from}. */
+    Bytes separator(Bytes from, long half);
+  }
+
+  private void begin(StorageBatch batch, int count) {
+    put(batch, ROOT, new RankBranch(1, List.of(new RankBranch.Part(Bytes.EMPTY, 0, count))));
+  }
+
+  private void insert(StorageBatch batch, RankBranch old, Bytes place, int count, Middle middle) {
+    RankBranch root = insertBelow(batch, old, floor, place, count, middle);
     if (root.isFull()) {
       long left = create(batch, root.firstHalf());
       long right = create(batch, root.secondHalf());
@@ -96,16 +135,20 @@ final class RankTree {
     return last + 1;
   }
 
-  /** The branch, which begins at {@code start}, with one more row at {@code place}. */
-  private RankBranch insert(StorageBatch batch, RankBranch branch, Bytes start, Bytes place) {
+  /** The branch, which begins at {@code start}, with more rows in the part of {@code place}. */
+  private RankBranch insertBelow(
+      StorageBatch batch, RankBranch branch, Bytes start, Bytes place, int count, Middle middle) {
     int at = branch.find(place);
     RankBranch.Part part = branch.parts().get(at);
     Bytes from = at == 0 ? start : part.separator();
-    RankBranch counted = branch.plus(at, 1);
+    RankBranch counted = branch.plus(at, count);
     if (branch.level() == 1) {
-      return part.rows() < ROWS_MAX ? counted : splitRows(batch, counted, at, from);
+      long all = part.rows() + count;
+      return all <= ROWS_MAX
+          ? counted
+          : counted.split(at, middle.separator(from, all / 2), 0, all - all / 2);
     }
-    RankBranch below = insert(batch, branch(batch, part.branch()), from, place);
+    RankBranch below = insertBelow(batch, branch(batch, part.branch()), from, place, count, middle);
     if (!below.isFull()) {
       put(batch, part.branch(), below);
       return counted;
@@ -115,8 +158,7 @@ final class RankTree {
     return counted.split(at, below.middle(), create(batch, second), second.rows());
   }
 
-  private RankBranch splitRows(StorageBatch batch, RankBranch branch, int at, Bytes from) {
-    long half = branch.parts().get(at).rows() / 2;
+  private Bytes middle(StorageBatch batch, Bytes from, long half) {
     KeyRange rest = new KeyRange(rows.concat(from), KeyRange.prefix(rows).to());
     try (StorageCursor cursor = batch.scan(rest)) {
       for (long left = half; left > 0; left--) {
@@ -124,8 +166,7 @@ final class RankTree {
       }
       Bytes before = cursor.key();
       cursor.next();
-      Bytes separator = shortest(before, cursor.key()).slice(rows.length());
-      return branch.split(at, separator, 0, branch.parts().get(at).rows() - half);
+      return shortest(before, cursor.key()).slice(rows.length());
     }
   }
 
@@ -192,18 +233,9 @@ final class RankTree {
     if (root.isEmpty()) {
       return 0;
     }
-    RankBranch branch = root.get();
-    int at = branch.find(place);
-    Bytes from = floor;
-    long rank = branch.rowsBefore(at);
-    while (branch.level() > 1) {
-      from = at == 0 ? from : branch.parts().get(at).separator();
-      branch = branch(view, branch.parts().get(at).branch());
-      at = branch.find(place);
-      rank += branch.rowsBefore(at);
-    }
-    from = at == 0 ? from : branch.parts().get(at).separator();
-    KeyRange before = KeyRange.of(rows.concat(from), rows.concat(place));
+    Leaf leaf = descend(root.get(), number -> branch(view, number), at(place));
+    long rank = leaf.rank();
+    KeyRange before = KeyRange.of(rows.concat(leaf.from()), rows.concat(place));
     if (before.isEmpty()) {
       return rank;
     }
@@ -215,18 +247,58 @@ final class RankTree {
     return rank;
   }
 
-  /** Where the row of {@code rank} is; there are more rows than that. */
-  Start find(StorageView view, long rank) {
-    RankBranch branch = branch(view, ROOT);
-    int at = branch.findRank(rank);
+  /** The part with the row of {@code rank}; there are more rows than that. */
+  Leaf find(StorageView view, long rank) {
+    return descend(branch(view, ROOT), number -> branch(view, number), at(rank));
+  }
+
+  /** Like {@link #find}, for a caller that has paid for a walk. Only long branches are charged. */
+  Leaf peek(StorageView view, long rank) {
+    return descend(peekBranch(view, ROOT), number -> peekBranch(view, number), at(rank));
+  }
+
+  /** The same for the part with {@code place}; there are rows. */
+  Leaf peek(StorageView view, Bytes place) {
+    return descend(peekBranch(view, ROOT), number -> peekBranch(view, number), at(place));
+  }
+
+  private RankBranch peekBranch(StorageView view, long number) {
+    return view.peek(key(number))
+        .filter(row -> row.length() <= FREE_BYTES_MAX)
+        .map(RankBranch::decode)
+        .orElseGet(() -> branch(view, number));
+  }
+
+  /** The way down to a leaf. */
+  private interface Path {
+    /** Which part of {@code branch} it takes; the branch's first row has {@code rank}. */
+    int part(RankBranch branch, long rank);
+  }
+
+  private static Path at(Bytes place) {
+    return (branch, rank) -> branch.find(place);
+  }
+
+  private static Path at(long wanted) {
+    return (branch, rank) -> branch.findRank(wanted - rank);
+  }
+
+  private Leaf descend(RankBranch root, LongFunction<RankBranch> below, Path path) {
+    RankBranch branch = root;
     Bytes from = floor;
-    long skip = rank - branch.rowsBefore(at);
-    while (branch.level() > 1) {
-      from = at == 0 ? from : branch.parts().get(at).separator();
-      branch = branch(view, branch.parts().get(at).branch());
-      at = branch.findRank(skip);
-      skip -= branch.rowsBefore(at);
+    Optional<Bytes> to = Optional.empty();
+    long rank = 0;
+    while (true) {
+      List<RankBranch.Part> parts = branch.parts();
+      int at = path.part(branch, rank);
+      RankBranch.Part part = parts.get(at);
+      from = at == 0 ? from : part.separator();
+      to = at + 1 == parts.size() ? to : Optional.of(parts.get(at + 1).separator());
+      rank += branch.rowsBefore(at);
+      if (branch.level() == 1) {
+        return new Leaf(from, to, rank, part.rows());
+      }
+      branch = below.apply(part.branch());
     }
-    return new Start(at == 0 ? from : branch.parts().get(at).separator(), skip);
   }
 }

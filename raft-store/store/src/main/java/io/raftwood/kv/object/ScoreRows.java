@@ -61,6 +61,12 @@ final class ScoreRows {
     }
   }
 
+  /** Adds the first rows, at {@code places}, which ascend. */
+  void fill(StorageBatch batch, List<Bytes> places) {
+    places.forEach(place -> batch.put(prefix.concat(place), Bytes.EMPTY));
+    ranks.filled(batch, places);
+  }
+
   /** Removes the rows at {@code places}. */
   void remove(StorageBatch batch, List<Bytes> places) {
     places.forEach(place -> batch.delete(prefix.concat(place)));

@@ -20,7 +20,11 @@ public final class ScoredMembers implements AutoCloseable {
   }
 
   public double score() {
-    return ScoreValue.score(rows.place(cursor.key()));
+    return ScoreValue.score(place());
+  }
+
+  Bytes place() {
+    return rows.place(cursor.key());
   }
 
   public Bytes member() {

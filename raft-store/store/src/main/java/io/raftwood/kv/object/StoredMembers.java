@@ -8,6 +8,7 @@ import io.raftwood.level.Feature;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.storage.StorageBatch;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,11 +21,15 @@ public final class StoredMembers {
   /** Earlier levels charge for a member's row even if the command knows its score. */
   private final boolean rereads;
 
+  /** Earlier levels charge for looking up each first member, and for scanning full parts. */
+  private final boolean fillsAtOnce;
+
   StoredMembers(ApplyContext context, StoredObject object, BranchBuffer branches) {
     this.batch = context.batch();
     this.object = object;
     this.branches = branches;
     this.rereads = !Feature.FEWER_LOOKUPS.isEnabledAt(context.level());
+    this.fillsAtOnce = Feature.RANK_SHORTCUTS.isEnabledAt(context.level());
   }
 
   private ObjectRow head() {
@@ -55,6 +60,30 @@ public final class StoredMembers {
   public void setScore(Bytes member, Optional<Double> old, double score) {
     Bytes key = key(member);
     write(key, member, rereads ? read(key) : old.map(ScoreValue::of), ScoreValue.of(score));
+  }
+
+  /** Adds the first members of a sorted set by their {@link ScoreOrder} places, one for each. */
+  public void fill(List<Bytes> given) {
+    if (!fillsAtOnce || given.isEmpty()) {
+      given.forEach(place -> put(place.slice(Double.BYTES), place.slice(0, Double.BYTES)));
+      return;
+    }
+    List<Bytes> places = given.stream().sorted().distinct().toList();
+    // RocksDB takes rows several times as fast if they come in the order of their keys.
+    long[] byKey = new long[places.size()];
+    Arrays.setAll(byKey, i -> keyOrder(places.get(i)) << Integer.SIZE | i);
+    Arrays.sort(byKey);
+    for (long index : byKey) {
+      Bytes place = places.get((int) index);
+      object.elements().add(key(place.slice(Double.BYTES)), row(place.slice(0, Double.BYTES)));
+    }
+    new ScoreRows(head(), branches).fill(batch, places);
+    object.change(head().plus(places.size()), 0);
+  }
+
+  /** The highest 31 bits of what orders the key of the member at {@code place}. */
+  private static long keyOrder(Bytes place) {
+    return ObjectKeys.place(place.slice(Double.BYTES)) / (ObjectKeys.PLACES >>> Integer.SIZE - 1);
   }
 
   private void write(Bytes key, Bytes member, Optional<Bytes> old, Bytes score) {

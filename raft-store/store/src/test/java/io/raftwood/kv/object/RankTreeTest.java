@@ -64,17 +64,19 @@ class RankTreeTest {
       int rank = random.nextInt(sorted.size());
       assertThat(tree.rank(tablet, sorted.get(rank))).isEqualTo(rank);
       assertThat(tree.rank(tablet, sorted.get(rank).concat(Bytes.of(0)))).isEqualTo(rank + 1);
-      assertThat(at(tree.find(tablet, rank))).isEqualTo(sorted.get(rank));
+      assertThat(at(tree.find(tablet, rank), rank)).isEqualTo(sorted.get(rank));
     }
     assertThat(tree.rank(tablet, Bytes.of(255, 255))).isEqualTo(sorted.size());
     assertThat(tree.rank(tablet, Bytes.EMPTY)).isZero();
   }
 
-  private Bytes at(RankTree.Start start) {
-    assertThat(start.skip()).isLessThan(RankTree.ROWS_MAX);
-    KeyRange rest = new KeyRange(ROWS.concat(start.place()), ROWS.behindPrefix());
+  private Bytes at(RankTree.Leaf leaf, int rank) {
+    assertThat(rank - leaf.rank()).isLessThan(RankTree.ROWS_MAX);
+    assertThat(tree.rank(tablet, leaf.to().orElse(Bytes.of(255, 255))))
+        .isEqualTo(leaf.rank() + leaf.rows());
+    KeyRange rest = new KeyRange(ROWS.concat(leaf.from()), ROWS.behindPrefix());
     try (StorageCursor cursor = tablet.scan(rest)) {
-      for (long left = start.skip(); left >= 0; left--) {
+      for (long left = rank - leaf.rank(); left >= 0; left--) {
         cursor.next();
       }
       return cursor.key().slice(1);
@@ -102,6 +104,24 @@ class RankTreeTest {
       numbered.add(Bytes.utf8(before + (1_000_000 + i)));
     }
     return numbered;
+  }
+
+  @Test
+  void isFilledAsSingleInsertionsWouldFillIt() {
+    List<Bytes> all = numbered("x".repeat(1000), 5_000);
+    StorageBatch filled = new InMemoryTablet("other").newBatch();
+    tree.filled(filled, all);
+    buffer.flush(filled);
+
+    insert(all);
+
+    assertThat(levels()).isGreaterThan(2);
+    assertThat(filled.changes()).isEqualTo(branches());
+    try (StorageCursor cursor = tablet.scan(KeyRange.prefix(BRANCHES))) {
+      while (cursor.next()) {
+        assertThat(filled.get(cursor.key())).contains(cursor.value());
+      }
+    }
   }
 
   /** As a queue does: new ones come last, the first ones go. */

@@ -9,6 +9,7 @@ import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.PoppedKeys;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.redis.ObjectType;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.KeyLimits;
 import io.raftwood.redis.LimitErrors;
@@ -162,7 +163,11 @@ public final class StoredName {
     StoredObject target = new StoredObject(into, to);
     target.replace(from.type());
     target.expireAt(from.expiryMillis());
-    copied.forEach(element -> target.put(element.name(), element.value(), element.expiryMillis()));
+    if (from.type() == ObjectType.SORTED_SET) {
+      target.members().fill(copied.stream().map(one -> one.value().concat(one.name())).toList());
+    } else {
+      copied.forEach(one -> target.put(one.name(), one.value(), one.expiryMillis()));
+    }
     target.save();
   }
 }

@@ -5,6 +5,7 @@ import io.raftwood.kv.object.FoundObject;
 import io.raftwood.kv.object.ScoreOrder;
 import io.raftwood.kv.object.ScoredMembers;
 import io.raftwood.kv.redis.ScoreValue;
+import io.raftwood.level.Feature;
 import io.raftwood.redis.LexBound;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
@@ -149,8 +150,15 @@ public final class SortedSet {
     }
     long offset = Math.min(selection.offset(), object.size());
     long limit = selection.limit() < 0 ? object.size() : selection.limit();
-    long wanted = offset + Math.min(limit, object.size());
-    return taken(order.between(from.get(), to(selection.range()), backward, wanted), offset, limit);
+    long wanted = Math.min(limit, object.size());
+    Optional<Bytes> to = to(selection.range());
+    if (offset >= ScoreOrder.FAR && Feature.RANK_SHORTCUTS.isEnabledAt(workLimit.level())) {
+      return order
+          .beyond(from.get(), to, backward, offset, wanted)
+          .map(rest -> taken(rest, 0, limit))
+          .orElse(List.of());
+    }
+    return taken(order.between(from.get(), to, backward, offset + wanted), offset, limit);
   }
 
   /**

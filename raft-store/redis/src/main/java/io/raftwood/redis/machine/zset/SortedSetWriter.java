@@ -162,7 +162,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
 
   private static void rewrite(StoredObject set, List<Scored> members, EventName event) {
     set.empty();
-    members.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
+    set.members().fill(places(members));
     set.save(event);
   }
 
@@ -183,10 +183,12 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
   }
 
   private static void remove(StoredObject set, List<Scored> members, EventName event) {
-    set.members()
-        .removeAt(
-            members.stream().map(one -> ScoreValue.of(one.score()).concat(one.member())).toList());
+    set.members().removeAt(places(members));
     set.save(event);
+  }
+
+  private static List<Bytes> places(List<Scored> members) {
+    return members.stream().map(one -> ScoreValue.of(one.score()).concat(one.member())).toList();
   }
 
   @Override
@@ -266,7 +268,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
     }
     StoredObject set = new StoredObject(names.context(), to);
     set.replace(TYPE);
-    members.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
+    set.members().fill(places(members));
     set.save(event);
     return new RedisReply.Number(members.size());
   }
