@@ -9,6 +9,8 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The incremental purge of the elements of large removed objects. Nobody reads them any more: their
@@ -98,20 +100,24 @@ public final class ObjectPurge {
     KeyRange left = left(dropped, row);
     boolean bounded = row.at(0) == WITHIN;
     Bytes last = bounded ? Bytes.EMPTY : row.slice(1);
+    List<Bytes> keys = new ArrayList<>();
+    boolean more;
     try (StorageCursor rows = batch.scan(left)) {
-      while (rows.next()) {
-        if (removed == limit || bytes >= BYTES_MAX) {
-          batch.put(dropped, bounded ? within(behind(left, last)) : FORMAT.concat(last));
-          return false;
-        }
+      for (more = rows.next(); more && removed != limit && bytes < BYTES_MAX; more = rows.next()) {
         last = rows.key();
         bytes += last.length() + (long) rows.value().length();
         removed++;
-        batch.delete(last);
+        keys.add(last);
       }
     }
-    batch.delete(dropped);
-    return true;
+    // Afterwards, because a cursor has the batch sort each change that is made while it moves.
+    keys.forEach(batch::delete);
+    if (more) {
+      batch.put(dropped, bounded ? within(behind(left, last)) : FORMAT.concat(last));
+    } else {
+      batch.delete(dropped);
+    }
+    return !more;
   }
 
   private static KeyRange behind(KeyRange rows, Bytes done) {
