@@ -82,6 +82,8 @@ final class LargeCalls {
     return words(
         any(
             "sinter s t",
+            "sunion s t both",
+            "zunion 9 z y s t lex out z both y aggregate min withscores",
             "sdiff s t",
             "sintercard 2 s t limit " + random.nextInt(300),
             "sinterstore both t s",

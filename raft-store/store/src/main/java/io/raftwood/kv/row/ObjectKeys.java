@@ -166,7 +166,7 @@ public final class ObjectKeys {
 
   /** The place in the key of an element's row. */
   public static long placeOf(Bytes key) {
-    ByteReader reader = new ByteReader(key.slice(PLACE_AT, PLACE_AT + PLACE_BYTES));
+    ByteReader reader = new ByteReader(key).skip(PLACE_AT);
     return (long) reader.u16() << Integer.SIZE | Integer.toUnsignedLong(reader.u32());
   }
 

@@ -10,11 +10,9 @@ import io.raftwood.redis.machine.command.WorkLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,15 +54,15 @@ final class SetAlgebra {
   private void unite(Predicate<Bytes> taker) {
     List<Optional<FoundObject>> present = present(0);
     workLimit.expect(present.stream().mapToLong(set -> set.orElseThrow().size()).sum());
-    // This set is bounded: the taker keeps the same members, under a limit.
-    Set<Bytes> taken = new HashSet<>();
+    // These are bounded: the taker keeps the same members, under a limit.
+    UnionMembers taken = new UnionMembers(present.size());
     boolean more = true;
     for (int i = 0; i < present.size() && more; i++) {
       FoundObject set = present.get(i).orElseThrow();
       more =
           workLimit.isLegacy()
               ? subtract(set, present.subList(0, i), taker)
-              : walk(set, taken::add, taker);
+              : walk(set, taken, taker);
     }
   }
 
@@ -97,12 +95,13 @@ final class SetAlgebra {
     return new Difference(set, others, workLimit).forEach((member, value) -> taker.test(member));
   }
 
-  private boolean walk(FoundObject set, Predicate<Bytes> wanted, Predicate<Bytes> taker) {
+  private boolean walk(FoundObject set, UnionMembers taken, Predicate<Bytes> taker) {
+    taken.beginSet();
     try (Elements members = set.all()) {
       while (members.next()) {
         workLimit.look();
         Bytes member = members.name();
-        if (wanted.test(member) && !taker.test(member)) {
+        if (taken.add(members.place(), member) < 0 && !taker.test(member)) {
           return false;
         }
       }

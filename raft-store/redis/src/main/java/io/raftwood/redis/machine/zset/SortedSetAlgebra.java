@@ -13,12 +13,11 @@ import io.raftwood.redis.machine.command.FoundNames;
 import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.machine.set.Difference;
 import io.raftwood.redis.machine.set.Intersection;
+import io.raftwood.redis.machine.set.UnionMembers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,7 +68,7 @@ final class SortedSetAlgebra {
   List<Scored> members() {
     List<Scored> members = new ArrayList<>();
     if (kind == Kind.UNION) {
-      union().forEach((member, score) -> members.add(new Scored(score, member)));
+      unite(members);
     } else if (kind == Kind.DIFFERENCE) {
       subtract(members);
     } else {
@@ -86,27 +85,30 @@ final class SortedSetAlgebra {
     return members.size();
   }
 
-  private Map<Bytes, Double> union() {
+  private void unite(List<Scored> taken) {
     workLimit.expect(sources.stream().mapToLong(Source::size).sum());
-    Map<Bytes, Double> scores = new HashMap<>();
+    UnionMembers known = new UnionMembers(sources.size());
     for (Source source : sources) {
       if (source.set().isEmpty()) {
         continue;
       }
+      known.beginSet();
       try (Elements elements = source.set().get().all()) {
         while (elements.next()) {
           workLimit.look();
           Bytes member = elements.name();
           double score = numberOr0(source.score(elements.value()));
-          int known = scores.size();
-          scores.merge(member, score, this::together);
-          if (scores.size() > known) {
+          int number = known.add(elements.place(), member);
+          if (number < 0) {
             workLimit.take(member);
+            taken.add(new Scored(score, member));
+          } else {
+            Scored old = taken.get(number);
+            taken.set(number, new Scored(together(old.score(), score), old.member()));
           }
         }
       }
     }
-    return scores;
   }
 
   /** The sources are in the order of their sizes, so a missing one is the first. */
