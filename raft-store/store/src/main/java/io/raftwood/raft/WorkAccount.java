@@ -19,6 +19,8 @@ public final class WorkAccount {
   /** The limit of a query on an I/O thread; one that needs more is run again elsewhere. */
   private static final long SHORT_QUERY_MAX = 4L << 20;
 
+  private static final int SHORT_SEARCH_ROWS = 1000;
+
   /** The limit of a read-only transaction, unless that of one that writes is higher. */
   public static final long READ_TRANSACTION_MAX = 1L << 30;
 
@@ -102,6 +104,23 @@ public final class WorkAccount {
   /** Whether a query that exceeds this account is run again with a larger one. */
   public boolean isOfShortQuery() {
     return kind == Kind.SHORT_QUERY;
+  }
+
+  /** Ends a short query at once if {@code rows} more would exceed it; charges nothing. */
+  public void expectRows(long rows) {
+    if (isOfShortQuery() && rows > (limit - spent) / ROW_BYTES) {
+      throw new ExceededException(false);
+    }
+  }
+
+  /**
+   * A search among so many {@code rows} has {@code passed} some. One that does not end soon is
+   * {@linkplain #expectRows expected} to read them all, so that little of it is repeated.
+   */
+  public void searching(long passed, long rows) {
+    if (passed == SHORT_SEARCH_ROWS) {
+      expectRows(rows - passed);
+    }
   }
 
   /** Charges a row that was read or looked for, or the end of a range. */

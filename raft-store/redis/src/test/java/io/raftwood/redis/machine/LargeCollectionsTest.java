@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.level.Feature;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.syntax.Arguments;
@@ -111,6 +113,44 @@ class LargeCollectionsTest {
                   .mapToObj(id -> new RedisReply.Bulk(Bytes.utf8(id + "-0")))
                   .toList());
     }
+  }
+
+  @Test
+  void aLongReadLeavesTheIoThreadEarlyAndAScriptCannotCatchThat() {
+    InMemoryRedis redis = new InMemoryRedis(counted(Tablet.class, tablet), LEVEL);
+    redis.call(words("rpush l " + each(0, 17_000, i -> "" + i)));
+    redis.call(words("xgroup create x g 0 mkstream"));
+    redis.call("eval", "for i = 1, 1100 do redis.call('xadd', 'x', i, 'f', 'v') end", "0");
+    redis.call(words("xreadgroup group g c streams x >"));
+
+    for (String call : List.of("lrange l 0 -1", "sort_ro l", "dump l", "lpos l none")) {
+      steps = 0;
+      assertThat(briefly(redis, call)).as(call).isEqualTo(RedisErrors.LONG);
+      assertThat(steps).as(call).isLessThanOrEqualTo(call.startsWith("lpos") ? 1000 : 0);
+    }
+    String script = "eval_ro return{redis.pcall(unpack(ARGV))} 0 ";
+    assertThat(briefly(redis, script + "lpos l none")).isEqualTo(RedisErrors.LONG);
+    assertThat(briefly(redis, script + "xpending x g idle 1000 - + 1"))
+        .isEqualTo(new RedisReply.Array(List.of(new RedisReply.Array(List.of()))));
+    assertThat(briefly(redis, "lpos l 999")).isEqualTo(new RedisReply.Number(999));
+  }
+
+  @Test
+  void theSizeOfAHashIsEstimatedWithoutCountingItsExpiredFields() {
+    InMemoryRedis redis = new InMemoryRedis(counted(Tablet.class, tablet), LEVEL);
+    redis.call(words("hset h a 1 b 2 c 3"));
+    redis.call(words("hpexpire h 10 fields 1 a"));
+    redis.pass(20);
+    redis.call(words("set time passes"));
+
+    // Three rows and the end of their range. Anything more would raise the price at apply.
+    expect(redis, "hgetall h", 10, 4);
+    expect(redis, "dump h", 10, 4);
+  }
+
+  private static RedisReply briefly(InMemoryRedis redis, String call) {
+    GenericCommand read = (GenericCommand) CommandTable.parse(words(call)).orElseThrow();
+    return redis.execute(read.inMode(Invocation.Mode.BRIEF), TestOptions.INLINE).join().value();
   }
 
   private void expect(InMemoryRedis redis, String call, int lookupsMax, int stepsMax) {

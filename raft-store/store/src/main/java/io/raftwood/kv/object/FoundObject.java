@@ -64,6 +64,11 @@ public final class FoundObject {
     return row.size() - expiredFields();
   }
 
+  /** Like {@link #size}, with the expired fields; so it reads nothing. */
+  public long storedSize() {
+    return row.size();
+  }
+
   /** The bytes of its elements, expired fields included, if they are counted. */
   public OptionalLong bytes() {
     return row.count().measured() ? OptionalLong.of(row.count().bytes()) : OptionalLong.empty();

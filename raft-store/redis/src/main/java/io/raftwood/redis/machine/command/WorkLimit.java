@@ -129,8 +129,9 @@ public final class WorkLimit {
     return pattern.matches(name, account::steps);
   }
 
-  /** Gives up at once if the limit is brief, and too small to examine {@code count} elements. */
+  /** Gives up at once where an I/O thread may not examine {@code count} elements. */
   public void expect(long count) {
+    account.expectRows(count);
     if (brief && count > looksLeft) {
       throw new RefusedException(RedisErrors.LONG);
     }

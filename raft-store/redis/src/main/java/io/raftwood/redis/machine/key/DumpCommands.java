@@ -86,6 +86,7 @@ public final class DumpCommands {
     }
     FoundObject object = found.object().orElseThrow();
     WorkLimit limit = WorkLimit.whole(context.found().context()).refusing(TOO_LARGE);
+    limit.expect(object.storedSize());
     Consumer<RdbElement> charge =
         element -> {
           context.account().steps(STEPS_PER_STRING + element.length());

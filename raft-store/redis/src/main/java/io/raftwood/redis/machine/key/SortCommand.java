@@ -29,11 +29,14 @@ import io.raftwood.redis.machine.set.IntegerSets;
 import io.raftwood.redis.machine.zset.SortedSet;
 import io.raftwood.redis.syntax.Arguments;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** One {@code SORT} of a list, a set or a sorted set. Without {@code STORE} it is a read. */
 public final class SortCommand {
@@ -189,30 +192,28 @@ public final class SortCommand {
           ? List.of()
           : new SortedSet(set, limit).members(selection).stream().map(Scored::member).toList();
     }
-    List<Item> items = items(set);
-    return least(items, order(set), (int) (first + length)).stream()
-        .skip(first)
-        .limit(length)
-        .map(Item::member)
-        .toList();
+    long wanted = first + length;
+    Collection<Item> items;
+    if (!unsorted && wanted < set.size() / ITEMS_PER_SELECTED) {
+      Comparator<Item> order = order(set);
+      PriorityQueue<Item> least = new PriorityQueue<>(order.reversed());
+      forEachItem(set, item -> keep(least, wanted, item, order));
+      items = least;
+    } else {
+      items = new ArrayList<>();
+      forEachItem(set, items::add);
+    }
+    return items.stream().sorted(order(set)).skip(first).limit(length).map(Item::member).toList();
   }
 
-  /** The first {@code count} items in their order, and perhaps the later ones. */
-  private static List<Item> least(List<Item> items, Comparator<Item> order, int count) {
-    if (count >= items.size() / ITEMS_PER_SELECTED) {
-      items.sort(order);
-      return items;
+  /** Keeps {@code item} if it is among the {@code count} least ones so far. */
+  private static void keep(Queue<Item> least, long count, Item item, Comparator<Item> order) {
+    if (least.size() < count) {
+      least.add(item);
+    } else if (count > 0 && order.compare(item, least.element()) < 0) {
+      least.remove();
+      least.add(item);
     }
-    PriorityQueue<Item> kept = new PriorityQueue<>(order.reversed());
-    for (Item item : items) {
-      if (kept.isEmpty() || kept.size() < count || order.compare(item, kept.element()) < 0) {
-        kept.add(item);
-      }
-      if (kept.size() > count) {
-        kept.remove();
-      }
-    }
-    return kept.stream().sorted(order).toList();
   }
 
   /**
@@ -229,9 +230,9 @@ public final class SortCommand {
   }
 
   /** All members. It charges for a merge sort of them, whatever comparisons the JVM will make. */
-  private List<Item> items(FoundObject set) {
+  private void forEachItem(FoundObject set, Consumer<Item> action) {
+    limit.expect(set.size());
     int rounds = Long.SIZE - Long.numberOfLeadingZeros(set.size());
-    List<Item> items = new ArrayList<>();
     try (Elements elements = set.all()) {
       while (elements.next()) {
         Bytes member = set.type() == ObjectType.LIST ? elements.value() : elements.name();
@@ -239,10 +240,9 @@ public final class SortCommand {
         Item item = item(member);
         long bytes = member.length() + (long) item.text().map(Bytes::length).orElse(0);
         context.account().steps(rounds * (STEPS_PER_COMPARISON + bytes / COMPARED_BYTES_PER_STEP));
-        items.add(item);
+        action.accept(item);
       }
     }
-    return items;
   }
 
   /** A set has no order of its own, so without sorting it has that of its members' bytes. */

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.object.FoundList;
 import io.raftwood.kv.redis.ListEnd;
 import io.raftwood.kv.redis.ObjectType;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
@@ -73,19 +74,21 @@ public final class ListReads {
   private static RedisReply range(CommandContext context, Arguments arguments) {
     Bytes key = arguments.key();
     ListArguments.Range range = ListArguments.Range.read(arguments);
-    return array(
-        find(context, key)
-            .map(
-                list -> list.walk(ListEnd.LEFT, range.first(list.size()), range.count(list.size())))
-            .map(walk -> values(walk, workLimit(context)))
-            .orElse(List.of()));
+    return array(find(context, key).map(list -> values(context, list, range)).orElse(List.of()));
+  }
+
+  private static List<Bytes> values(
+      CommandContext context, FoundList list, ListArguments.Range range) {
+    long count = range.count(list.size());
+    context.account().expectRows(count);
+    return values(list.walk(ListEnd.LEFT, range.first(list.size()), count), workLimit(context));
   }
 
   private static RedisReply positions(CommandContext context, Arguments arguments) {
     Bytes key = arguments.key();
     Search search = Search.read(arguments);
     List<RedisReply> indexes =
-        find(context, key).map(list -> search.in(list, workLimit(context))).orElse(List.of());
+        find(context, key).map(list -> search.in(list, context)).orElse(List.of());
     if (search.count().isPresent()) {
       return new RedisReply.Array(indexes);
     }
@@ -133,14 +136,17 @@ public final class ListReads {
       return rank;
     }
 
-    List<RedisReply> in(FoundList list, WorkLimit workLimit) {
+    List<RedisReply> in(FoundList list, CommandContext context) {
+      WorkLimit workLimit = workLimit(context);
+      WorkAccount account = context.account();
       long wanted = count.orElse(1) == 0 ? Long.MAX_VALUE : count.orElse(1);
       long length = compared == 0 ? list.size() : Math.min(compared, list.size());
       long matches = 0;
       List<RedisReply> indexes = new ArrayList<>();
       try (FoundList.Walk walk = list.walk(rank < 0 ? ListEnd.RIGHT : ListEnd.LEFT, 0, length)) {
-        while (indexes.size() < wanted && walk.next()) {
+        for (long passed = 0; indexes.size() < wanted && walk.next(); passed++) {
           workLimit.look();
+          account.searching(passed, length);
           if (walk.value().equals(element) && ++matches >= Math.abs(rank)) {
             workLimit.take(Bytes.EMPTY);
             indexes.add(new RedisReply.Number(walk.index()));

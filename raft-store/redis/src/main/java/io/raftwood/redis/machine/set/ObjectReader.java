@@ -78,7 +78,7 @@ public record ObjectReader(FoundNames names, WorkLimit workLimit)
     List<RedisReply> parts = new ArrayList<>();
     Optional<FoundObject> object = names.object(query.key(), query.type());
     if (object.isPresent()) {
-      workLimit.expect(object.get().size());
+      workLimit.expect(object.get().storedSize());
       try (Elements elements = object.get().all()) {
         while (elements.next()) {
           workLimit.look();

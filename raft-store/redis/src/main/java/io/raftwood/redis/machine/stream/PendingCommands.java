@@ -13,11 +13,9 @@ import io.raftwood.kv.redis.StreamId;
 import io.raftwood.kv.redis.StreamPart.Pending;
 import io.raftwood.level.Feature;
 import io.raftwood.redis.CommandFlag;
-import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.redis.machine.command.CommandSpec;
-import io.raftwood.redis.machine.command.WorkLimit;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.Replay;
 import io.raftwood.redis.syntax.StreamArguments;
@@ -121,11 +119,7 @@ public final class PendingCommands {
   private static RedisReply list(
       CommandContext context, StreamReplies replies, ConsumerGroup group, Selection wanted) {
     long nowMillis = Streams.nowMillis(context);
-    // A long search is run again off the I/O thread, and by a cursor there, so it ends early here.
-    Runnable skipped =
-        context.mode() == Invocation.Mode.BRIEF
-            ? WorkLimit.brief(context.found().context())::look
-            : () -> {};
+    long[] passed = {0};
     List<RedisReply> listed = new ArrayList<>();
     Predicate<Pending> more =
         entry -> {
@@ -137,8 +131,8 @@ public final class PendingCommands {
                     replies.name(entry.consumer()),
                     number(entry.idleMillis(nowMillis)),
                     number(entry.deliveries())));
-          } else if (within) {
-            skipped.run();
+          } else {
+            context.account().searching(++passed[0], group.pendingCount());
           }
           return within;
         };
