@@ -249,6 +249,11 @@ public final class DiskReads {
     }
   }
 
+  /** Like {@link #noteReads}, for reads that are taken to have had the mean latency. */
+  public void noteUntimedReads(int reads) {
+    noteReads(reads, reads * meanNanos.get());
+  }
+
   /**
    * This thread has made {@code reads} reads within {@code nanos}.
    *

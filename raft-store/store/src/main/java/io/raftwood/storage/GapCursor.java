@@ -24,7 +24,9 @@ public final class GapCursor implements StorageCursor {
   /** Null until it is needed. */
   private StorageCursor segment;
 
-  private Optional<Bytes> key = Optional.empty();
+  /** Null while the cursor is on no entry. */
+  private Bytes key;
+
   private long passed;
   private boolean ended;
   private boolean closed;
@@ -133,19 +135,23 @@ public final class GapCursor implements StorageCursor {
       there = segment.next();
       passed += source.tombstonesPassed();
     }
-    Optional<Bytes> previous = key;
-    key = there ? Optional.of(segment.key()) : Optional.empty();
-    boolean allEmpty = !there && previous.isEmpty();
+    Bytes previous = key;
+    key = there ? segment.key() : null;
+    boolean allEmpty = !there && previous == null;
     if (passed >= TOMBSTONES_MIN || allEmpty && source.hasReadMuch()) {
-      source.found(
-          start
-              .map(least -> new KeyRange(least, key.or(range::to)))
-              .orElseGet(() -> backward ? between(key, previous) : between(previous, key)),
-          passed >= TOMBSTONES_MIN ? passed : RangeSet.FRAGILE);
+      report(Optional.ofNullable(previous), Optional.ofNullable(key), start);
     }
     passed = 0;
     ended = !there;
     return there;
+  }
+
+  private void report(Optional<Bytes> left, Optional<Bytes> reached, Optional<Bytes> start) {
+    source.found(
+        start
+            .map(least -> new KeyRange(least, reached.or(range::to)))
+            .orElseGet(() -> backward ? between(reached, left) : between(left, reached)),
+        passed >= TOMBSTONES_MIN ? passed : RangeSet.FRAGILE);
   }
 
   /** What lies between two rows; where one is missing, the range ends. */
@@ -156,7 +162,7 @@ public final class GapCursor implements StorageCursor {
 
   @Override
   public Bytes key() {
-    return key.orElseGet(() -> segment().key());
+    return key != null ? key : segment().key();
   }
 
   @Override
@@ -173,7 +179,7 @@ public final class GapCursor implements StorageCursor {
     if (!closed) {
       closed = true;
       ended = true;
-      key = Optional.empty();
+      key = null;
       if (segment != null) {
         segment.close();
       }

@@ -19,6 +19,8 @@ final class BoundedIterator implements AutoCloseable {
   private final Reading reading;
   private final ReadOptions options;
   private final RocksIterator iterator;
+  private ThreadCounters counters;
+  private boolean hasReadFiles;
 
   /** On no entry yet. */
   BoundedIterator(RocksDB db, Reading reading, KeyRange range) {
@@ -29,7 +31,9 @@ final class BoundedIterator implements AutoCloseable {
       options.setIterateLowerBound(bound(range.from()));
     }
     range.to().ifPresent(to -> options.setIterateUpperBound(bound(to)));
-    Reading.begin(db);
+    counters = ThreadCounters.current(db);
+    // Files that this thread has read otherwise are not this iterator's.
+    counters.takeFileReads();
     iterator = db.newIterator(options);
   }
 
@@ -49,13 +53,36 @@ final class BoundedIterator implements AutoCloseable {
    * @throws StorageException if a damaged block ended it: only its status tells that from the end
    */
   boolean move(Consumer<RocksIterator> move) {
-    ThreadCounters counters = ThreadCounters.current(db);
-    long comparisons = counters.comparisons();
+    counters = counters.orCurrent(db);
+    long comparisons = counters.comparisons(true);
     long began = System.nanoTime();
     move.accept(iterator);
-    if (reading.end(db, began)) {
-      counters.noteMove(comparisons);
+    hasReadFiles |= reading.end(db, began);
+    counters.noteMove(counters.comparisons(true) - comparisons);
+    return isOnEntry();
+  }
+
+  /**
+   * Like a {@link #move} to the next or the previous entry. The clock costs more than RocksDB's
+   * counters, so steps are timed only once the iterator has read a file.
+   */
+  boolean step(boolean backward) {
+    if (hasReadFiles) {
+      return move(backward ? RocksIterator::prev : RocksIterator::next);
     }
+    counters = counters.orCurrent(db);
+    long comparisons = counters.comparisons(backward);
+    if (backward) {
+      iterator.prev();
+    } else {
+      iterator.next();
+    }
+    hasReadFiles = reading.endUntimed(counters);
+    counters.noteMove(counters.comparisons(backward) - comparisons);
+    return isOnEntry();
+  }
+
+  private boolean isOnEntry() {
     if (iterator.isValid()) {
       return true;
     }

@@ -14,9 +14,6 @@ import org.rocksdb.Status;
  * read stands between {@link #begin} and {@link #end}.
  */
 record Reading(ReadOptions anywhere, ReadOptions cached, DiskReads disk) implements AutoCloseable {
-  /** No call that reads a file is faster, so most steps of a cursor need not ask RocksDB. */
-  private static final long FILE_READ_NANOS_MIN = 1000;
-
   /** For reads of the present moment. */
   static Reading of(DiskReads disk) {
     ReadOptions anywhere = new ReadOptions().setVerifyChecksums(true).setTotalOrderSeek(true);
@@ -42,19 +39,25 @@ record Reading(ReadOptions anywhere, ReadOptions cached, DiskReads disk) impleme
     return System.nanoTime();
   }
 
-  /** Returns whether the read took long enough to have done more than a step. */
+  /** Returns whether the read has needed a file. */
   boolean end(RocksDB db, long beganNanos) {
-    long nanos = System.nanoTime() - beganNanos;
-    if (nanos < FILE_READ_NANOS_MIN) {
-      return false;
-    }
     ThreadCounters counters = ThreadCounters.current(db);
     int reads = counters.takeFileReads();
     counters.countBlocks(reads > 0);
     if (reads > 0) {
-      disk.noteReads(reads, nanos);
+      disk.noteReads(reads, System.nanoTime() - beganNanos);
     }
-    return true;
+    return reads > 0;
+  }
+
+  /** Like {@link #end}, for a read without a {@link #begin}. */
+  boolean endUntimed(ThreadCounters counters) {
+    int reads = counters.takeFileReads();
+    if (reads > 0) {
+      counters.countBlocks(true);
+      disk.noteUntimedReads(reads);
+    }
+    return reads > 0;
   }
 
   /** Returns {@code failure}, unless it only says that a block or blob is not cached. */

@@ -38,7 +38,10 @@ final class RocksDbCursor implements StorageCursor {
       return false;
     }
     if (started) {
-      return move(backward ? RocksIterator::prev : RocksIterator::next);
+      // If the step throws, the iterator is on no entry.
+      ended = true;
+      ended = !iterator.step(backward);
+      return !ended;
     }
     started = true;
     return move(backward ? RocksIterator::seekToLast : RocksIterator::seekToFirst);
@@ -51,7 +54,6 @@ final class RocksDbCursor implements StorageCursor {
   }
 
   private boolean move(Consumer<RocksIterator> move) {
-    // If the move throws, the iterator is on no entry.
     ended = true;
     ended = !iterator.move(move);
     return !ended;

@@ -48,7 +48,8 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
     private final KeyRange whole;
     private final Gaps.Stamp stamp;
     private long wasted;
-    private final long bytesReadBefore = ThreadCounters.current(db).blockBytesRead();
+    private ThreadCounters counters = ThreadCounters.current(db);
+    private final long bytesReadBefore = counters.blockBytesRead();
 
     /** Null while one iterator, which has a moment of its own, is enough. */
     private Moment moment;
@@ -94,7 +95,7 @@ record Scans(UseGate gate, RocksDB db, Reading reading, Gaps gaps, ScanCompactio
 
     @Override
     public long tombstonesPassed() {
-      ThreadCounters counters = ThreadCounters.current(db);
+      counters = counters.orCurrent(db);
       long passed = counters.takeTombstones();
       // Covered rows are kept for a snapshot, so a compaction would not remove them.
       wasted += Math.max(0, passed - HARMLESS_TOMBSTONES);

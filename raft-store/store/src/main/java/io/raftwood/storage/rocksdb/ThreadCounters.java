@@ -19,6 +19,7 @@ final class ThreadCounters {
    */
   private static final int COMPARISONS_OF_A_STEP_BACK_IN_A_MEMTABLE = 128;
 
+  private final Thread thread = Thread.currentThread();
   private final PerfContext context;
   private long coveredRows;
   private long tombstones;
@@ -41,6 +42,11 @@ final class ThreadCounters {
     return counters;
   }
 
+  /** Like {@link #current}, and faster if these are they: a cursor seldom changes its thread. */
+  ThreadCounters orCurrent(RocksDB db) {
+    return thread.equals(Thread.currentThread()) ? this : current(db);
+  }
+
   /** The tombstones that iterators have passed since the last call. */
   long takeTombstones() {
     long before = tombstones;
@@ -48,18 +54,18 @@ final class ThreadCounters {
     return tombstones - before;
   }
 
-  /** The keys compared so far, less what steps back in a memtable explain. */
-  long comparisons() {
+  /** The keys compared so far; if {@code backward}, less what steps back in a memtable explain. */
+  long comparisons(boolean backward) {
+    long stepsBack = backward ? context.getPrevOnMemtableCount() : 0;
     return context.getUserKeyComparisonCount()
-        - COMPARISONS_OF_A_STEP_BACK_IN_A_MEMTABLE * context.getPrevOnMemtableCount();
+        - COMPARISONS_OF_A_STEP_BACK_IN_A_MEMTABLE * stepsBack;
   }
 
   /**
-   * An iterator has moved. RocksDB does not count the rows that it steps over under a range
-   * tombstone of their own file, but it compares each.
+   * A move of an iterator has {@code made} so many comparisons. RocksDB does not count the rows
+   * that it steps over under a range tombstone of their own file, but it compares each.
    */
-  void noteMove(long comparisonsBefore) {
-    long made = comparisons() - comparisonsBefore;
+  void noteMove(long made) {
     coveredRows += made > COMPARISONS_OF_A_MOVE_MAX ? made / COMPARISONS_PER_ROW : 0;
   }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,22 @@ class CacheMissTest {
       }
     }
     assertThat(misses).isBetween(trials / 50, trials - trials / 50);
+  }
+
+  @Test
+  void aScanThatLeavesTheCachesIsLimitedAndTimed() {
+    few(tablet.scan(KeyRange.ALL));
+    List<Long> latencies = new ArrayList<>();
+    disk.listen((reads, nanos) -> latencies.add(nanos));
+
+    try (StorageCursor cursor = tablet.scan(KeyRange.ALL)) {
+      assertThat(cursor.next()).isTrue();
+      assertThatThrownBy(() ->
+              DiskReads.limited(20, () -> IntStream.range(0, KEYS).allMatch(row -> cursor.next())))
+          .isInstanceOf(CacheMissException.class);
+    }
+    assertThat(latencies).hasSizeBetween(2, 21);
+    assertThat(latencies.subList(1, latencies.size())).allMatch(nanos -> nanos > 0);
   }
 
   /** Housekeepers scan their key spaces at every tick, and a block holds a whole value. */

@@ -69,6 +69,22 @@ class GapsTest {
   }
 
   @Test
+  void rowsUnderARangeTombstoneAreFoundBehindManyLiveRows() {
+    commit(0, 10 * ROWS, true);
+    try (StorageSnapshot backup = tablet.snapshot()) {
+      StorageBatch batch = tablet.newBatch();
+      batch.deleteRange(KeyRange.of(key(100), key(10 * ROWS)));
+      tablet.commit(batch);
+      tablet.flush();
+      tablet.compactDeletedRanges();
+
+      assertThat(work.comparisonsOf(() -> rows(tablet, KeyRange.ALL, false))).isGreaterThan(ROWS);
+      assertThat(work.comparisonsOf(() -> rows(tablet, KeyRange.ALL, false))).isLessThan(ROWS);
+      assertThat(rows(backup, KeyRange.ALL, false)).hasSize(10 * ROWS);
+    }
+  }
+
+  @Test
   void rowsThatASnapshotKeepsUnderARangeTombstoneArePassedOnce() {
     commit(0, 10 * ROWS, true);
     try (StorageSnapshot backup = tablet.snapshot()) {
