@@ -53,6 +53,12 @@ public enum Keyspace {
   /** In {@link #RECEIPT}, the second byte of the rows that mark the keys with receipts. */
   public static final int RECEIPT_MARKS = 3;
 
+  /** In {@link #SORTED_SET}, the byte behind the slot in the rows of members by score. */
+  public static final int SORTED_SET_SCORES = 1;
+
+  /** That byte in the rows that count them. */
+  public static final int SORTED_SET_COUNTS = 2;
+
   private final int tag;
 
   Keyspace(int tag) {

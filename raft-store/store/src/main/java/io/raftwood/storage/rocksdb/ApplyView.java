@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
  * A tablet as its batches read it. A scan of the tablet itself writes out the buffered rows, opens
  * an iterator and passes tombstones, and the scripts of a job queue scan several times for each
  * job. So this view keeps a {@link Window} of each object that was lately created or scanned, and
- * applies every commit to it. It also keeps the texts of scripts, which are too large for the
- * {@link RowCache}.
+ * applies every commit to it. A level of a sorted set's counts, where each change of a score seeks
+ * anywhere, has a window whole or not at all. The view also keeps the texts of scripts, which are
+ * too large for the {@link RowCache}.
  *
  * <p>For the one thread that fills and commits batches.
  */
@@ -33,6 +34,12 @@ final class ApplyView implements StorageView {
   /** After so many lookups of marks in the tablet, one scan of them all is cheaper. */
   static final int MARK_LOOKUPS_PER_SCAN = 256;
 
+  /** The lowest level of counts of about 200,000 members fits. */
+  static final int COUNTS_BYTES_MAX = 384 << 10;
+
+  /** Loading so much of a window costs a fraction of a seek in the tablet. */
+  private static final int LOADED_BYTES_PER_SEEK = 512;
+
   private final StorageView tablet;
   private final ReadAhead ahead;
   private final Caches caches;
@@ -40,6 +47,11 @@ final class ApplyView implements StorageView {
   private long commits;
   private long extensions;
   private long markLookups;
+
+  /**
+   * What seeks have yet to pay of the last load of counts, so that evictions cause no thrashing.
+   */
+  private int loadDebtBytes;
 
   /** There are windows only while this is positive. */
   private int changesLeft;
@@ -95,16 +107,37 @@ final class ApplyView implements StorageView {
       return;
     }
     Window window = new Window(KeyRange.prefix(prefix));
-    try (StorageCursor marks = tablet.scan(window.range())) {
-      while (marks.next()) {
-        if (!window.change(marks.key(), Optional.of(marks.value()))) {
-          return;
+    if (load(window)) {
+      markLookups = 0;
+      changesLeft = IDLE_CHANGES_MAX;
+      keep(prefix, window);
+    }
+  }
+
+  /** Fills an empty window with the rows of its range; false if they do not fit. */
+  private boolean load(Window window) {
+    try (StorageCursor rows = tablet.scan(window.range())) {
+      while (rows.next()) {
+        if (!window.change(rows.key(), Optional.of(rows.value()))) {
+          return false;
         }
       }
     }
-    markLookups = 0;
-    changesLeft = IDLE_CHANGES_MAX;
-    keep(prefix, window);
+    return true;
+  }
+
+  /** The window of a level of counts, or null. A level that is too large gets one of no range. */
+  private Window counts(Bytes level) {
+    Window window = caches.windows().get(owner, level);
+    if (window == null && loadDebtBytes > 0) {
+      loadDebtBytes -= LOADED_BYTES_PER_SEEK;
+    } else if (window == null) {
+      Window whole = new Window(KeyRange.prefix(level), COUNTS_BYTES_MAX);
+      window = load(whole) ? whole : new Window(KeyRange.of(level, level));
+      loadDebtBytes = whole.bytes();
+      keep(level, window);
+    }
+    return window;
   }
 
   private Optional<Bytes> scriptRow(Bytes key) {
@@ -151,9 +184,15 @@ final class ApplyView implements StorageView {
     ahead.noticeMisses();
     Optional<Bytes> object = KeySections.object(range);
     if (object.isEmpty() || range.isEmpty()) {
-      return backward ? tablet.scanBackward(range) : tablet.scan(range);
+      return ofTablet(range, backward);
     }
     changesLeft = IDLE_CHANGES_MAX;
+    boolean ofCounts = KeySections.isOfCounts(object.get());
+    Window known = ofCounts ? counts(object.get()) : caches.windows().get(owner, object.get());
+    if (ofCounts && (known == null || known.range().isEmpty())) {
+      CacheCounter.WINDOW.count(false);
+      return ofTablet(range, backward);
+    }
     long opened = commits;
     Consumer<Window> found =
         window -> {
@@ -165,8 +204,12 @@ final class ApplyView implements StorageView {
         tablet,
         range,
         backward,
-        caches.windows().get(owner, object.get()),
+        known,
         new WindowCursor.Keeper(found, () -> extensions++ < EXTENSIONS_PER_COMMIT));
+  }
+
+  private StorageCursor ofTablet(KeyRange range, boolean backward) {
+    return backward ? tablet.scanBackward(range) : tablet.scan(range);
   }
 
   private void keep(Bytes object, Window window) {

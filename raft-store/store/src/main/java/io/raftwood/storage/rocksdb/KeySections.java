@@ -12,6 +12,9 @@ import java.util.Optional;
 final class KeySections {
   private static final int DATABASE_BYTES = 2;
 
+  /** Where a row of hustdb's sorted sets has its kind, behind the key space and the slot. */
+  private static final int KIND_AT = 1 + Short.BYTES;
+
   private KeySections() {}
 
   /**
@@ -24,13 +27,42 @@ final class KeySections {
     return key.slice(0, Math.min(key.length(), at + (isTag(key, at, Keyspace.OBJECT) ? 2 : 1)));
   }
 
-  /** The prefix of all elements of the object that has this row; empty for other rows. */
+  /**
+   * The prefix of all elements of the object that has this row; empty for other rows. Of a sorted
+   * set of hustdb, the members by score are like one object, and so is each level of counts.
+   */
   static Optional<Bytes> object(Bytes key) {
     int at = keyspaceAt(key);
-    int end = at + 1 + Long.BYTES;
-    return end <= key.length() && isTag(key, at, Keyspace.ELEMENT)
-        ? Optional.of(key.slice(0, end))
-        : Optional.empty();
+    int end = Integer.MAX_VALUE;
+    if (isTag(key, at, Keyspace.ELEMENT)) {
+      end = at + 1 + Long.BYTES;
+    } else if (isOfSortedSet(key, Keyspace.SORTED_SET_SCORES)) {
+      end = behindTable(key);
+    } else if (isOfCounts(key)) {
+      end = behindTable(key) + 1;
+    }
+    return end <= key.length() ? Optional.of(key.slice(0, end)) : Optional.empty();
+  }
+
+  /** Whether this row counts members of a sorted set of hustdb. */
+  static boolean isOfCounts(Bytes key) {
+    return isOfSortedSet(key, Keyspace.SORTED_SET_COUNTS);
+  }
+
+  private static boolean isOfSortedSet(Bytes key, int kind) {
+    int at = keyspaceAt(key);
+    return isTag(key, at, Keyspace.SORTED_SET)
+        && at + KIND_AT < key.length()
+        && key.at(at + KIND_AT) == kind;
+  }
+
+  /** The offset behind the zero that ends the table's name; beyond the key if that has none. */
+  private static int behindTable(Bytes key) {
+    int at = keyspaceAt(key) + KIND_AT + 1;
+    while (at < key.length() && key.at(at) != 0) {
+      at++;
+    }
+    return at + 1;
   }
 
   /** That prefix, if every key in {@code range} has it. */

@@ -10,9 +10,10 @@ import java.util.Optional;
  * the collector has few objects to copy. Not thread-safe.
  */
 final class Window {
-  /** Most that the rows take together. */
+  /** Most that the rows of a window usually take together. */
   static final int ROWS_BYTES_MAX = 16 << 10;
 
+  private final int bytesMax;
   private KeyRange range;
 
   /** {@link PackedRow}s in the order of their arrival; dead ones stay until the array is full. */
@@ -27,7 +28,13 @@ final class Window {
 
   /** A window without rows; {@code range} must have an end. */
   Window(KeyRange range) {
+    this(range, ROWS_BYTES_MAX);
+  }
+
+  /** One whose rows may take {@code bytesMax}. */
+  Window(KeyRange range, int bytesMax) {
     this.range = range;
+    this.bytesMax = bytesMax;
   }
 
   KeyRange range() {
@@ -80,6 +87,10 @@ final class Window {
   boolean change(Bytes key, Optional<Bytes> value) {
     int index = rank(key);
     if (isAt(index, key)) {
+      if (value.isPresent() && PackedRow.bytes(key, value) == length(index)) {
+        PackedRow.write(rows, starts[index], key, value);
+        return true;
+      }
       liveBytes -= length(index);
       size--;
       System.arraycopy(starts, index + 1, starts, index, size - index);
@@ -89,7 +100,7 @@ final class Window {
 
   private boolean insert(int index, Bytes key, Optional<Bytes> value) {
     int needed = PackedRow.bytes(key, value);
-    if (liveBytes + needed > ROWS_BYTES_MAX) {
+    if (liveBytes + needed > bytesMax) {
       return false;
     }
     liveBytes += needed;

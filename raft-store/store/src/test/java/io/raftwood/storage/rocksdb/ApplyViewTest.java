@@ -38,6 +38,7 @@ class ApplyViewTest {
               new ApplyCache<>(CACHE_BYTES),
               new AtomicLong()::incrementAndGet));
   private int reads;
+  private int wholeLevels;
 
   private final class Counting implements StorageView {
     @Override
@@ -49,6 +50,7 @@ class ApplyViewTest {
     @Override
     public StorageCursor scan(KeyRange range) {
       reads++;
+      wholeLevels += KeySections.isOfCounts(range.from()) ? 1 : 0;
       return tablet.scan(range);
     }
 
@@ -190,6 +192,50 @@ class ApplyViewTest {
       commit(batch -> batch.delete(key(1, 0)));
     }
     assertThat(view.get(key(1, 0))).isEmpty();
+  }
+
+  private static KeyRange level(int set) {
+    return KeyRange.prefix(
+        Bytes.of(Keyspace.SORTED_SET.tag(), 0, 0, Keyspace.SORTED_SET_COUNTS, set, 0, 1));
+  }
+
+  private static Bytes count(int set, int node) {
+    return new ByteWriter().raw(level(set).from()).u32(node).toBytes();
+  }
+
+  private void createCounts(int set, int nodes, int valueBytes) {
+    Bytes value = Bytes.wrap(new byte[valueBytes]);
+    commit(batch -> IntStream.range(0, nodes).forEach(i -> batch.put(count(set, i), value)));
+  }
+
+  private void seekCount(int set, int node) {
+    KeyRange before = KeyRange.of(level(set).from(), count(set, node + 1));
+    assertThat(read(view, before, true, 1)).startsWith(count(set, node));
+  }
+
+  @Test
+  void aLevelOfCountsThatIsTooLargeIsTriedOnceAndKeepsNoOtherOut() {
+    createCounts(1, 400, ApplyView.COUNTS_BYTES_MAX / 300);
+    createCounts(2, 400, 1);
+    for (int i = 0; i < 2000; i++) {
+      seekCount(1, i % 400);
+      seekCount(2, i % 400);
+    }
+    reads = 0;
+
+    IntStream.range(0, 400).forEach(node -> seekCount(2, node));
+    assertThat(reads).isZero();
+    IntStream.range(0, 2000).forEach(i -> seekCount(1, i % 400));
+    assertThat(reads).isEqualTo(2000);
+  }
+
+  @Test
+  void levelsOfCountsThatEvictEachOtherAreSeldomLoaded() {
+    IntStream.range(1, 11).forEach(set -> createCounts(set, 1000, 1));
+
+    IntStream.range(0, 1000).forEach(i -> seekCount(1 + i % 10, i));
+
+    assertThat(wholeLevels).isBetween(1, 30);
   }
 
   private static Bytes mark(int name) {
