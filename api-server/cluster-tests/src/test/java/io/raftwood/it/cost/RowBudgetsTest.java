@@ -86,7 +86,7 @@ class RowBudgetsTest {
       8  1  6  /zadd new
       3  0  2  /expire old
       5  2  0  /zrank m150
-      6  3  0  /zrevrange 20
+      5  2  0  /zrevrange 20
       10  1 10  /delrange h
       5  0  3  /insert new
       1  2  0  /seek m100

@@ -13,36 +13,23 @@ import io.raftwood.kv.row.StoredRecord;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
-import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 
 /** Pages of sorted sets, in the order of the scores; O(log n + page) steps anywhere. */
 record SortedSetPages(QueryContext context) {
   KvResult byRank(KvQuery.RangeByRank query) {
-    return refusal(query.table())
-        .orElseGet(() -> {
-          PageCollector walk = walk(query.offset(), query.size(), query.withScores());
-          return query.reverse()
-              ? descending(walk, query.table(), Long.MIN_VALUE, Long.MAX_VALUE)
-              : pageFrom(walk, query.table(), 0, Long.MAX_VALUE);
-        });
+    return byScore(
+        new KvQuery.RangeByScore(
+            query.table(),
+            Long.MIN_VALUE,
+            Long.MAX_VALUE,
+            query.offset(),
+            query.size(),
+            query.withScores(),
+            query.reverse()));
   }
 
   KvResult byScore(KvQuery.RangeByScore query) {
-    return refusal(query.table())
-        .orElseGet(() -> {
-          PageCollector walk = walk(query.offset(), query.size(), query.withScores());
-          if (query.reverse()) {
-            return descending(walk, query.table(), query.min(), query.max());
-          }
-          ScoreIndex index = new ScoreIndex(query.table());
-          if (query.offset() == 0) {
-            StorageCursor rows = index.fromScore(context.view(), query.min());
-            return page(walk, index, rows, score -> score <= query.max(), () -> 0);
-          }
-          long first = index.rank(context.view(), query.min());
-          return pageFrom(walk, query.table(), first, query.max());
-        });
+    return refusal(query.table()).orElseGet(() -> page(query));
   }
 
   KvResult rank(KvQuery.RankOf query, RecordRow row) {
@@ -51,22 +38,6 @@ record SortedSetPages(QueryContext context) {
             .rank(context.view(), StoredRecord.scoreOf(row), query.member());
     return new KvResult.Rank(
         query.reverse() ? behind(query.table(), Long.MAX_VALUE) - 1 - rank : rank, row.version());
-  }
-
-  private KvResult descending(PageCollector walk, Bytes table, long min, long max) {
-    ScoreIndex index = new ScoreIndex(table);
-    long end = behind(table, max);
-    StorageCursor rows = index.below(context.view(), Math.max(0, end - walk.toSkip()));
-    return page(
-        walk,
-        index,
-        rows,
-        score -> score >= min,
-        () -> Math.max(0, end - index.rank(context.view(), min)));
-  }
-
-  private PageCollector walk(long offset, int size, boolean withScores) {
-    return new PageCollector(context, offset, size, withScores);
   }
 
   private Optional<KvResult> refusal(Bytes table) {
@@ -79,38 +50,48 @@ record SortedSetPages(QueryContext context) {
         : Optional.of(new KvResult.WrongKind());
   }
 
-  /** A page of the members that begin at rank {@code first} and end with the score {@code max}. */
-  private KvResult pageFrom(PageCollector walk, Bytes table, long first, long max) {
-    ScoreIndex index = new ScoreIndex(table);
-    StorageCursor rows = index.from(context.view(), first + walk.toSkip());
-    return page(
-        walk, index, rows, score -> score <= max, () -> Math.max(0, behind(table, max) - first));
-  }
-
-  /**
-   * A page of {@code rows}, which begin behind the offset.
-   *
-   * @param length of the listing; asked only if its end is before the offset, since it costs a walk
-   *     through the index
-   */
-  private KvResult page(
-      PageCollector walk,
-      ScoreIndex index,
-      StorageCursor rows,
-      LongPredicate listed,
-      LongSupplier length) {
-    try (rows) {
-      boolean more = rows.next() && listed.test(index.score(rows.key()));
-      walk.skip(more ? walk.toSkip() : length.getAsLong());
+  private KvResult page(KvQuery.RangeByScore query) {
+    ScoreIndex index = new ScoreIndex(query.table());
+    PageCollector walk =
+        new PageCollector(context, query.offset(), query.size(), query.withScores());
+    try (StorageCursor rows = behindOffset(index, query)) {
+      boolean more = rows.next();
+      walk.skip(more || query.offset() == 0 ? query.offset() : length(query));
       while (more) {
-        RecordId id = RecordId.scored(index.table(), index.member(rows.key()));
-        if (walk.isFull() || !walk.take(rows.key(), id, new RecordRow(rows.value()))) {
+        Bytes key = rows.key();
+        RecordId id = RecordId.scored(query.table(), index.member(key));
+        if (walk.isFull() || !walk.take(key, id, new RecordRow(rows.value()))) {
           return walk.page(false);
         }
-        more = rows.next() && listed.test(index.score(rows.key()));
+        more = rows.next();
       }
     }
     return walk.page(true);
+  }
+
+  /** The rows of the listing from its offset on. A first page needs no counts. */
+  private StorageCursor behindOffset(ScoreIndex index, KvQuery.RangeByScore query) {
+    // One more row tells whether the listing ends with the page.
+    int expected = query.size() + 1;
+    if (query.offset() == 0) {
+      return index.between(context.view(), query.min(), query.max(), query.reverse(), expected);
+    }
+    if (query.reverse()) {
+      long rank = Math.max(0, behind(query.table(), query.max()) - query.offset());
+      return index.below(context.view(), rank, query.min(), expected);
+    }
+    long rank = before(query.table(), query.min()) + query.offset();
+    return index.from(context.view(), rank, query.max(), expected);
+  }
+
+  /** The length of the listing, which costs descents through the index. */
+  private long length(KvQuery.RangeByScore query) {
+    return Math.max(0, behind(query.table(), query.max()) - before(query.table(), query.min()));
+  }
+
+  /** The rank of the first member with the score {@code min}. */
+  private long before(Bytes table, long min) {
+    return min == Long.MIN_VALUE ? 0 : new ScoreIndex(table).rank(context.view(), min);
   }
 
   /** The rank behind the last member with the score {@code max}. */
@@ -119,6 +100,6 @@ record SortedSetPages(QueryContext context) {
         ? Catalogue.table(Catalogues.tables(context), table)
             .map(found -> found.figures().count())
             .orElse(0L)
-        : new ScoreIndex(table).rank(context.view(), max + 1);
+        : before(table, max + 1);
   }
 }

@@ -7,6 +7,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
+import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
@@ -37,12 +38,24 @@ final class RankLevels {
   }
 
   /**
-   * Where the row of a rank is.
+   * What a node covers.
    *
-   * @param place where to begin
-   * @param skip rows to pass by from there
+   * @param from its separator
+   * @param to the next separator of its level, if there is one
+   * @param children rows or nodes directly below
+   * @param before the rows below {@code from}
    */
-  record Start(Bytes place, long skip) {}
+  record Span(Bytes from, Optional<Bytes> to, int children, long before) {}
+
+  /** The highest level, which is 0 for no rows, and the row of its only node. */
+  private record Top(int level, Bytes row) {}
+
+  /** What a descent looks for. */
+  @FunctionalInterface
+  private interface Goal {
+    /** Whether it lies at or behind {@code separator}, which has so many rows {@code before} it. */
+    boolean isFrom(Bytes separator, long before);
+  }
 
   /**
    * A node.
@@ -59,7 +72,7 @@ final class RankLevels {
 
   /** A row has been added at {@code place}. */
   void inserted(StorageBatch batch, Bytes place) {
-    int top = top(batch);
+    int top = top(batch).level;
     int moreChildren = 1;
     Node node = new Node(Bytes.EMPTY, 0, 0);
     for (int level = 1; level <= top; level++) {
@@ -81,7 +94,7 @@ final class RankLevels {
 
   /** The row at {@code place} has been removed. */
   void removed(StorageBatch batch, Bytes place) {
-    int top = top(batch);
+    int top = top(batch).level;
     boolean emptied = false;
     Bytes child = place;
     for (int level = 1; level <= top; level++) {
@@ -101,62 +114,80 @@ final class RankLevels {
 
   /** The number of rows below {@code place}. */
   long rank(StorageView view, Bytes place) {
-    long rank = 0;
-    Bytes from = Bytes.EMPTY;
-    for (int level = top(view) - 1; level >= 1; level--) {
-      Node covering = new Node(from, 0, 0);
-      try (StorageCursor cursor = view.scan(upTo(level, from, place))) {
-        while (cursor.next()) {
-          rank += covering.members;
-          covering = read(level, cursor);
-        }
-      }
-      from = covering.separator;
-    }
-    try (StorageCursor cursor = view.scan(KeyRange.of(rows.concat(from), rows.concat(place)))) {
-      while (cursor.next()) {
+    Span span = descend(view, (separator, before) -> separator.compareTo(place) <= 0);
+    Bytes key = rows.concat(place);
+    long rank = span.before;
+    try (StorageCursor cursor = childrenOf(view, rows, span)) {
+      while (cursor.next() && cursor.key().compareTo(key) < 0) {
         rank++;
       }
+      finish(view, cursor);
     }
     return rank;
   }
 
-  /** Where the row of {@code rank} is; behind all rows if there are fewer. */
-  Start find(StorageView view, long rank) {
-    int top = top(view);
-    if (top == 0) {
-      return new Start(Bytes.EMPTY, 0);
-    }
-    Start start = new Start(Bytes.EMPTY, Math.min(rank, node(view, top, Bytes.EMPTY).members));
-    for (int level = top - 1; level >= 1; level--) {
-      start = findBelow(view, level, start);
-    }
-    return start;
+  /** The node of level 1 with the row of {@code rank}; the last one if there are fewer rows. */
+  Span find(StorageView view, long rank) {
+    return descend(view, (separator, before) -> before <= rank);
   }
 
-  private Start findBelow(StorageView view, int level, Start start) {
-    long skip = start.skip;
-    Node node = new Node(start.place, 0, 0);
-    KeyRange range = new KeyRange(key(level, start.place), KeyRange.prefix(level(level)).to());
-    try (StorageCursor cursor = view.scan(range)) {
-      while (cursor.next()) {
-        skip -= node.members;
-        node = read(level, cursor);
-        if (skip < node.members) {
-          break;
+  private Span descend(StorageView view, Goal goal) {
+    Top top = top(view);
+    int children = top.level == 0 ? 0 : read(top.level, Bytes.EMPTY, top.row).children;
+    Span span = new Span(Bytes.EMPTY, Optional.empty(), children, 0);
+    for (int level = top.level - 1; level >= 1; level--) {
+      span = childWith(view, level, span, goal);
+    }
+    return span;
+  }
+
+  private Span childWith(StorageView view, int level, Span parent, Goal goal) {
+    Node found = new Node(parent.from, 0, 0);
+    long before = parent.before;
+    Optional<Bytes> next = Optional.empty();
+    try (StorageCursor cursor = childrenOf(view, level(level), parent)) {
+      while (next.isEmpty() && cursor.next()) {
+        Node node = read(level, cursor);
+        if (goal.isFrom(node.separator, before + found.members)) {
+          before += found.members;
+          found = node;
+        } else {
+          next = Optional.of(node.separator);
         }
       }
+      finish(view, cursor);
     }
-    return new Start(node.separator, skip);
+    return new Span(found.separator, next.or(parent::to), found.children, before);
   }
 
-  /** The number of levels; 0 for no rows. Lookups are cached, and a backward scan is not. */
-  private int top(StorageView view) {
-    int top = 0;
-    while (view.get(key(top + 1, Bytes.EMPTY)).isPresent()) {
-      top++;
+  /**
+   * Walks to the end of a node's children, so that one cached range serves every descent through
+   * that node. A snapshot has no such cache.
+   */
+  private static void finish(StorageView view, StorageCursor children) {
+    boolean more = !(view instanceof StorageSnapshot);
+    while (more) {
+      more = children.next();
     }
-    return top;
+  }
+
+  /** The children of a node, whose keys begin with {@code prefix}. */
+  private static StorageCursor childrenOf(StorageView view, Bytes prefix, Span node) {
+    Optional<Bytes> end = node.to.map(prefix::concat).or(prefix::behindPrefix);
+    return view.first(
+        new KeyRange(prefix.concat(node.from), end), false, Math.max(1, node.children));
+  }
+
+  /** Lookups are cached, and a backward scan is not. */
+  private Top top(StorageView view) {
+    Top top = new Top(0, Bytes.EMPTY);
+    while (true) {
+      Optional<Bytes> above = view.get(key(top.level + 1, Bytes.EMPTY));
+      if (above.isEmpty()) {
+        return top;
+      }
+      top = new Top(top.level + 1, above.get());
+    }
   }
 
   /**
@@ -175,7 +206,7 @@ final class RankLevels {
   private Node node(StorageView view, int level, Bytes place) {
     return place.isEmpty()
         ? read(level, place, view.get(key(level, place)).orElseThrow(() -> noNode(level)))
-        : last(view, level, upTo(level, Bytes.EMPTY, place));
+        : last(view, level, KeyRange.of(level(level), key(level, place).concat(Bytes.of(0))));
   }
 
   private Node last(StorageView view, int level, KeyRange range) {
@@ -272,11 +303,6 @@ final class RankLevels {
     return level == 1
         ? new KeyRange(rows.concat(separator), KeyRange.prefix(rows).to())
         : new KeyRange(key(level - 1, separator), KeyRange.prefix(level(level - 1)).to());
-  }
-
-  /** Nodes from one separator to another, both included. */
-  private KeyRange upTo(int level, Bytes from, Bytes to) {
-    return KeyRange.of(key(level, from), key(level, to).concat(Bytes.of(0)));
   }
 
   private Bytes level(int level) {

@@ -9,6 +9,7 @@ import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
+import java.util.Optional;
 
 /**
  * The members of one sorted set in the order of their scores (signed), ties in byte order of the
@@ -17,8 +18,10 @@ import io.raftwood.storage.StorageView;
  * functions over the tablet.
  */
 public final class ScoreIndex {
-  private static final int BY_SCORE = 1;
-  private static final int LEVELS = 2;
+  /**
+   * A longer walk from some score is seldom repeated, and pays more for buffered rows than a scan.
+   */
+  private static final int SHORT_WALK_MAX = 32;
 
   private final Bytes table;
   private final Bytes prefix;
@@ -26,8 +29,8 @@ public final class ScoreIndex {
 
   public ScoreIndex(Bytes table) {
     this.table = table;
-    this.prefix = prefix(BY_SCORE, table);
-    this.levels = new RankLevels(prefix, prefix(LEVELS, table));
+    this.prefix = prefix(Keyspace.SORTED_SET_SCORES, table);
+    this.levels = new RankLevels(prefix, prefix(Keyspace.SORTED_SET_COUNTS, table));
   }
 
   private static Bytes prefix(int order, Bytes table) {
@@ -44,7 +47,7 @@ public final class ScoreIndex {
     return table;
   }
 
-  /** A member is new in the set. {@code row} is what {@link #from} shows as the row's value. */
+  /** A member is new in the set. {@code row} is what a cursor shows as the row's value. */
   void insert(StorageBatch batch, long score, Bytes member, Bytes row) {
     Bytes place = place(score, member);
     batch.put(prefix.concat(place), row);
@@ -73,37 +76,51 @@ public final class ScoreIndex {
     return levels.rank(view, place(score, member));
   }
 
-  /** The members below {@code rank}, descending. */
-  public StorageCursor below(StorageView view, long rank) {
-    try (StorageCursor rest = from(view, rank)) {
-      return view.scanBackward(
-          rest.next() ? KeyRange.of(prefix, rest.key()) : KeyRange.prefix(prefix));
+  /**
+   * The members with scores from {@code min} to {@code max}.
+   *
+   * @param expected how many of them will probably be read; at least 1
+   */
+  public StorageCursor between(
+      StorageView view, long min, long max, boolean descending, int expected) {
+    KeyRange range = new KeyRange(start(min), end(max));
+    boolean fromEnd = descending ? max == Long.MAX_VALUE : min == Long.MIN_VALUE;
+    if (fromEnd || expected <= SHORT_WALK_MAX) {
+      return new Members(view, range, descending, 0, expected);
     }
+    return descending ? view.scanBackward(range) : view.scan(range);
   }
 
-  /** The members from {@code rank} (0 = the lowest score) on, ascending. */
-  public StorageCursor from(StorageView view, long rank) {
-    RankLevels.Start start = levels.find(view, rank);
-    KeyRange all = KeyRange.prefix(prefix);
-    StorageCursor cursor = view.scan(new KeyRange(prefix.concat(start.place()), all.to()));
-    for (long left = start.skip(); left > 0; left--) {
-      cursor.next();
-    }
-    return cursor;
+  /** The members from {@code rank} (0 = the lowest score) up to the score {@code max}. */
+  public StorageCursor from(StorageView view, long rank, long max, int expected) {
+    RankLevels.Span span = levels.find(view, rank);
+    int skip = (int) Math.min(span.children(), rank - span.before());
+    KeyRange range = new KeyRange(prefix.concat(span.from()), end(max));
+    return new Members(view, range, false, skip, expected);
   }
 
-  /** The members with the score {@code min} and above, ascending. */
-  public StorageCursor fromScore(StorageView view, long min) {
-    Bytes first = prefix.concat(place(min, Bytes.EMPTY));
-    return view.scan(new KeyRange(first, KeyRange.prefix(prefix).to()));
+  /** The members below {@code rank}, down to the score {@code min}. */
+  public StorageCursor below(StorageView view, long rank, long min, int expected) {
+    RankLevels.Span span = levels.find(view, rank);
+    int skip = (int) Math.max(0, span.before() + span.children() - rank);
+    Optional<Bytes> end = span.to().map(prefix::concat).or(prefix::behindPrefix);
+    return new Members(view, new KeyRange(start(min), end), true, skip, expected);
   }
 
-  /** The score in a key that {@link #from} shows. */
+  private Bytes start(long min) {
+    return prefix.concat(place(min, Bytes.EMPTY));
+  }
+
+  private Optional<Bytes> end(long max) {
+    return max == Long.MAX_VALUE ? prefix.behindPrefix() : Optional.of(start(max + 1));
+  }
+
+  /** The score in a key that a cursor shows. */
   public long score(Bytes key) {
     return new ByteReader(key.slice(prefix.length())).u64() ^ Long.MIN_VALUE;
   }
 
-  /** The member in a key that {@link #from} shows. */
+  /** The member in a key that a cursor shows. */
   public Bytes member(Bytes key) {
     return key.slice(prefix.length() + Long.BYTES);
   }
@@ -113,5 +130,63 @@ public final class ScoreIndex {
         .u64(score ^ Long.MIN_VALUE)
         .raw(member)
         .toBytes();
+  }
+
+  /**
+   * The rows of a range but for the first few. Those that are expected come from a short walk,
+   * which the caches can serve. A scan follows if more are read, as when members have expired.
+   */
+  private static final class Members implements StorageCursor {
+    private final StorageView view;
+    private final KeyRange range;
+    private final boolean backward;
+    private final int skip;
+    private final int certain;
+    private StorageCursor rows;
+    private long passed;
+    private boolean scanning;
+
+    Members(StorageView view, KeyRange range, boolean backward, int skip, int expected) {
+      this.view = view;
+      this.range = range;
+      this.backward = backward;
+      this.skip = skip;
+      certain = skip + expected;
+      rows = view.first(range, backward, certain);
+    }
+
+    @Override
+    public boolean next() {
+      if (passed == certain && !scanning) {
+        scanning = true;
+        StorageCursor rest =
+            backward
+                ? view.scanBackward(KeyRange.of(range.from(), key()))
+                : view.scan(new KeyRange(key().concat(Bytes.of(0)), range.to()));
+        rows.close();
+        rows = rest;
+      }
+      while (rows.next()) {
+        if (++passed > skip) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    @Override
+    public Bytes key() {
+      return rows.key();
+    }
+
+    @Override
+    public Bytes value() {
+      return rows.value();
+    }
+
+    @Override
+    public void close() {
+      rows.close();
+    }
   }
 }

@@ -24,7 +24,18 @@ record UnwrittenStart(KeyRange covered, List<Row> rows) {
    */
   static Optional<UnwrittenStart> read(
       KeyRange range, boolean backward, int least, UnwrittenRows older, UnwrittenRows newer) {
-    int most = 2 * least;
+    // A change of a score deletes one row and puts another, so twice as many often fall short.
+    return read(range, backward, least, 2 * least, older, newer)
+        .or(() -> read(range, backward, least, 4 * least, older, newer));
+  }
+
+  private static Optional<UnwrittenStart> read(
+      KeyRange range,
+      boolean backward,
+      int least,
+      int most,
+      UnwrittenRows older,
+      UnwrittenRows newer) {
     Optional<List<Row>> below = older.first(range, backward, most);
     Optional<List<Row>> above = newer.first(range, backward, most);
     if (below.isEmpty() || above.isEmpty()) {

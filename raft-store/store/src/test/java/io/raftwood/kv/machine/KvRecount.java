@@ -144,7 +144,7 @@ record KvRecount(StorageView view, KvModel model, int level) {
     members.sort(Comparator.comparingLong(Held::score).thenComparing(held -> held.id().name()));
     ScoreIndex index = new ScoreIndex(table);
     List<Bytes> found = new ArrayList<>();
-    try (StorageCursor cursor = index.from(view, 0)) {
+    try (StorageCursor cursor = index.from(view, 0, Long.MAX_VALUE, 1)) {
       while (cursor.next() && found.size() <= members.size()) {
         Held held = members.get(Math.min(found.size(), members.size() - 1));
         assertThat(index.score(cursor.key())).as("score %s", when).isEqualTo(held.score());

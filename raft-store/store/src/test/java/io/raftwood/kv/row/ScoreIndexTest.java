@@ -189,7 +189,7 @@ class ScoreIndexTest {
 
   private List<Member> page(long rank) {
     List<Member> page = new ArrayList<>();
-    try (StorageCursor cursor = index.from(batch, rank)) {
+    try (StorageCursor cursor = index.from(batch, rank, Long.MAX_VALUE, 3)) {
       while (page.size() < 5 && cursor.next()) {
         page.add(new Member(index.score(cursor.key()), index.member(cursor.key())));
       }

@@ -23,6 +23,16 @@ class UnwrittenRowsTest {
   private final RowMemory memory = new RowMemory();
   private final UnwrittenRows rows = new UnwrittenRows(memory);
 
+  @Test
+  void aShortWalkNeedsNoWriteOutIfSomeMoreRowsAreDeletedThanPut() {
+    for (int i = 0; i < 99; i++) {
+      rows.change(Bytes.of(i), i % 3 == 0 ? VALUE : Optional.empty());
+    }
+
+    assertThat(UnwrittenStart.read(KeyRange.ALL, false, 10, new UnwrittenRows(memory), rows))
+        .isPresent();
+  }
+
   /** Rows of all lengths, that grow, shrink, go and come back. */
   @Test
   void hasTheLastChangeOfEachKeyAndAsksElsewhereForTheRest() {
