@@ -109,7 +109,8 @@ final class RankTree {
   }
 
   /** Finds where a part is split. */
-  private interface Middle {
+  @FunctionalInterface
+  interface Middle {
     /** The separator after the first {@code half} rows of the part that begins at {@code from}. */
     Bytes separator(Bytes from, long half);
   }
@@ -270,7 +271,8 @@ final class RankTree {
   }
 
   /** The way down to a leaf. */
-  private interface Path {
+  @FunctionalInterface
+  interface Path {
     /** Which part of {@code branch} it takes; the branch's first row has {@code rank}. */
     int part(RankBranch branch, long rank);
   }
