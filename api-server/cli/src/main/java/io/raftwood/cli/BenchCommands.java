@@ -6,6 +6,7 @@ import io.raftwood.bench.compare.SettleCommand;
 import io.raftwood.bench.load.LoadCommand;
 import io.raftwood.bench.scale.ScaleCommand;
 import io.raftwood.bench.servers.TlsServers;
+import io.raftwood.bench.sweep.SweepCommand;
 import io.raftwood.bench.torture.TortureCommand;
 import io.raftwood.bench.watch.WatchCommand;
 import io.raftwood.cli.client.Encryption;
@@ -26,6 +27,7 @@ record BenchCommands(CliContext context) {
         .addSubcommand(new ColdCommand())
         .addSubcommand(new SettleCommand())
         .addSubcommand(new ScaleCommand())
+        .addSubcommand(new SweepCommand())
         .addSubcommand(new WatchCommand());
   }
 

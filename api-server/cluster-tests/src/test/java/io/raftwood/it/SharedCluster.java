@@ -1,10 +1,12 @@
 package io.raftwood.it;
 
+import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -21,6 +23,8 @@ public final class SharedCluster implements ParameterResolver {
   /** With several groups, whoever counts on there being one is noticed. */
   private static final ClusterSpec SPEC =
       ClusterSpec.calm().with("auth.iterations", "1000").withDataGroups(3).withFourIoThreads();
+
+  private static final String REDIS_PORT = "RAFTWOOD_REDIS_PORT";
 
   private static Optional<SharedCluster.Running> running = Optional.empty();
 
@@ -46,13 +50,22 @@ public final class SharedCluster implements ParameterResolver {
         Cluster cluster =
             processes
                 ? ProcessCluster.start(SPEC, directory)
-                : EmbeddedCluster.start(SPEC, directory);
+                : EmbeddedCluster.start(withRedisPort(), directory);
         running = Optional.of(new Running(cluster, directory));
       }
       return running.get().cluster();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static ClusterSpec withRedisPort() {
+    return SPEC.withEnvironment(0, Map.of(REDIS_PORT, FreePorts.take(1).getFirst().toString()));
+  }
+
+  /** The Redis port of the embedded cluster, which only its first node has. */
+  public static int redisPort(Cluster cluster) {
+    return Integer.parseInt(cluster.spec().environments().get(0).get(REDIS_PORT));
   }
 
   /** Stops it if it runs. */

@@ -10,7 +10,7 @@ import picocli.CommandLine.TypeConversionException;
  * Parses {@code HOST:PORT}, with an optional {@code http://} or {@code https://}; an IPv6 address
  * in brackets.
  */
-final class EndpointConverter implements ITypeConverter<InetSocketAddress> {
+public final class EndpointConverter implements ITypeConverter<InetSocketAddress> {
   @Override
   public InetSocketAddress convert(String given) {
     boolean encrypted = given.startsWith("https://");

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param nodes ended with this
  * @param endpoints their ports for Redis, in the order of the nodes
  */
-record RaftwoodRedisPeer(RaftwoodPeer nodes, List<InetSocketAddress> endpoints) implements Peer {
+public record RaftwoodRedisPeer(RaftwoodPeer nodes, List<InetSocketAddress> endpoints)
+    implements Peer {
   @Override
   public String name() {
     return nodes.name();

@@ -87,6 +87,13 @@ class BenchCommandsIT {
         .containsPattern("jobs-list: .* the final [1-9]\\d* us");
   }
 
+  @Test
+  void aSweepHasTheCpuTimeOfEachLineAtBothSizes() throws Exception {
+    assertThat(run("sweep", "--nodes=3", "^http dt/node@", "^LPOS@"))
+        .containsPattern("http dt/node +1,000 +[1-9][0-9.,]* +-\\n")
+        .containsPattern("LPOS +20,000 +[1-9][0-9.,]* +[1-9]");
+  }
+
   private String run(String... options) throws Exception {
     return run(Map.of(), options);
   }
