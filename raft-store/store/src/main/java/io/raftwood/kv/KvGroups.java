@@ -125,8 +125,8 @@ public interface KvGroups {
   }
 
   /**
-   * Queries the replica of {@code group} on {@code node}: once it has reached a read index if the
-   * options ask for {@code LINEARIZABLE}, else however far behind it is. Fails with {@link
+   * Queries the replica of {@code group} on {@code node}: however far behind it is if the options
+   * ask for {@code LOCAL}, else once it has every acknowledged write. Fails with {@link
    * io.raftwood.raft.failure.GroupUnavailableException} if the node does not reply or runs no
    * replica of the group; never asks another node instead.
    */

@@ -30,7 +30,7 @@ record ReplicaRead(
   CompletableFuture<Replicated<Bytes>> run() {
     return ask()
         .thenCompose(first ->
-            consistency() == ReadConsistency.LINEARIZABLE
+            options.consistency() != ReadConsistency.LOCAL
                     && first.consistency() == ReadConsistency.LOCAL
                 ? router.read(group, query, options).thenCompose(leaders -> ask())
                 : CompletableFuture.completedFuture(first))
@@ -55,14 +55,16 @@ record ReplicaRead(
     if (replica.isEmpty()) {
       return CompletableFuture.failedFuture(unavailable("no replica runs here"));
     }
-    return replica.get().query(query, consistency(), options.deadline(), options.executor());
+    return replica
+        .get()
+        .query(query, consistency(replica.get().leads()), options.deadline(), options.executor());
   }
 
-  /** Never a lease read: only the leader has a lease, and the node may be a follower. */
-  private ReadConsistency consistency() {
-    return options.consistency() == ReadConsistency.LINEARIZABLE
+  /** Only the leader has a lease; any other node has to wait for a read index. */
+  private ReadConsistency consistency(boolean knownToLead) {
+    return options.consistency() == ReadConsistency.LEASE && !knownToLead
         ? ReadConsistency.LINEARIZABLE
-        : ReadConsistency.LOCAL;
+        : options.consistency();
   }
 
   private CompletableFuture<QueryResult> there() {
@@ -76,7 +78,7 @@ record ReplicaRead(
             .forwarder()
             .send(
                 address.get(),
-                new ForwardRequest.Read(group, timeLeft, consistency(), query),
+                new ForwardRequest.Read(group, timeLeft, consistency(false), query),
                 Duration.ofMillis(timeLeft),
                 Duration.ZERO)
             .thenApply(router.arrived()::admit);

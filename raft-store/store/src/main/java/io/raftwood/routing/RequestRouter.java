@@ -160,11 +160,11 @@ public final class RequestRouter implements GroupClient, Transactions {
   }
 
   /**
-   * Evaluates a query from the replica of {@code group} on {@code node}: once it has reached a read
-   * index if the options ask for {@link io.raftwood.raft.ReadConsistency#LINEARIZABLE}, else
-   * however far behind it is. Fails with {@link io.raftwood.raft.failure.GroupUnavailableException}
-   * if that replica does not reply, and with {@link io.raftwood.raft.failure.OverloadedException}
-   * if its node is busy; no other node is ever asked.
+   * Evaluates a query from the replica of {@code group} on {@code node}: however far behind it is
+   * if the options ask for {@link io.raftwood.raft.ReadConsistency#LOCAL}, else once it has every
+   * acknowledged write. Fails with {@link io.raftwood.raft.failure.GroupUnavailableException} if
+   * that replica does not reply, and with {@link io.raftwood.raft.failure.OverloadedException} if
+   * its node is busy; no other node is ever asked.
    */
   public CompletableFuture<Replicated<Bytes>> readReplica(
       String node, String group, Query query, RequestOptions options) {

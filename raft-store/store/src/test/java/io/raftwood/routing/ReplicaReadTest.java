@@ -57,16 +57,23 @@ class ReplicaReadTest {
   }
 
   @Test
-  void thisNodesReplicaAnswersAtAReadIndexOrAsItStands() {
+  void thisNodesReplicaAnswersWithTheConsistencyThatIsAsked() {
     for (ReadConsistency asked : ReadConsistency.values()) {
       assertThat(router.readReplica("self", FakeGroup.NAME, QUERY, options(asked)).join())
           .isEqualTo(new Replicated<>(FakeGroup.RESULT, 7, false));
     }
     assertThat(replica.queries)
         .containsExactly(
-            ReadConsistency.LINEARIZABLE, ReadConsistency.LOCAL, ReadConsistency.LOCAL);
+            ReadConsistency.LINEARIZABLE, ReadConsistency.LEASE, ReadConsistency.LOCAL);
     assertThat(replica.executors).containsOnly(executor);
     assertThat(network.asked).isEmpty();
+  }
+
+  @Test
+  void aFollowerServesALeaseReadAtAReadIndex() {
+    replica.leads = false;
+    router.readReplica("self", FakeGroup.NAME, QUERY, options(ReadConsistency.LEASE)).join();
+    assertThat(replica.queries).containsExactly(ReadConsistency.LINEARIZABLE);
   }
 
   @Test

@@ -52,11 +52,13 @@ class PeerEndpointsTest {
             "/stat_all?peer=0")) {
       server.store.recover();
       assertThat(ask(read).header("Stale")).as(read).isEmpty();
-      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
+      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LEASE);
       server.store.respondStale();
       assertThat(ask(read).header("Stale")).as(read).isEqualTo("true");
       assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LOCAL);
       assertThat(ask(read + "&consistency=lease").header("Stale")).as(read).isEmpty();
+      assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LEASE);
+      assertThat(ask(read + "&consistency=linearizable").header("Stale")).as(read).isEmpty();
       assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
       assertThat(ask(read + "&consistency=local").header("Stale")).as(read).isEmpty();
       assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LOCAL);

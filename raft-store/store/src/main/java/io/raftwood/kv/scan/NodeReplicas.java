@@ -117,18 +117,14 @@ final class NodeReplicas {
         .thenCompose(asked -> asked);
   }
 
-  /** The node may be a follower, which has no lease, so it waits for a read index. */
   private CompletableFuture<ReadConsistency> consistencyIn(String group) {
-    if (options.consistency() == ReadConsistency.LOCAL) {
-      return CompletableFuture.completedFuture(ReadConsistency.LOCAL);
-    }
-    if (!options.staleFallback()) {
-      return CompletableFuture.completedFuture(ReadConsistency.LINEARIZABLE);
+    if (options.consistency() == ReadConsistency.LOCAL || !options.staleFallback()) {
+      return CompletableFuture.completedFuture(options.consistency());
     }
     return lacksLeader(group)
         .thenApply(lacks -> {
           if (!lacks) {
-            return ReadConsistency.LINEARIZABLE;
+            return options.consistency();
           }
           // Groups lose their leaders together, and waiting for each in turn takes too long.
           hosted.forEach(shard -> lacksLeader(shard.name()));

@@ -33,7 +33,7 @@ class NodeReplicasTest {
   void aReplicaThatGetsNoReadIndexIsAskedAgain() {
     refusedReadIndexes = 2;
     assertThat(totals(PATIENCE).stale()).isFalse();
-    assertThat(asked).filteredOn("a LINEARIZABLE"::equals).hasSize(3);
+    assertThat(asked).filteredOn("a LEASE"::equals).hasSize(3);
     assertThat(asked).doesNotContain("a LOCAL", "b LOCAL");
   }
 
@@ -63,7 +63,7 @@ class NodeReplicasTest {
   void aNodeThatIsDownIsNotAwaited() {
     down = true;
     assertThatThrownBy(() -> totals(PATIENCE)).hasCauseInstanceOf(GroupUnavailableException.class);
-    assertThat(asked).containsExactly("a", "a LINEARIZABLE");
+    assertThat(asked).containsExactly("a", "a LEASE");
   }
 
   private Replicated<KvResult> totals(Duration time) {
@@ -102,7 +102,7 @@ class NodeReplicasTest {
       if (query instanceof KvQuery.CountAll) {
         asked.add(group + " " + options.consistency());
       }
-      boolean waits = options.consistency() == ReadConsistency.LINEARIZABLE;
+      boolean waits = options.consistency() != ReadConsistency.LOCAL;
       refusedReadIndexes -= waits ? 1 : 0;
       return down || (waits && refusedReadIndexes >= 0)
           ? CompletableFuture.failedFuture(new GroupUnavailableException(group))
