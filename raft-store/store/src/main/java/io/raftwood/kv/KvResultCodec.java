@@ -43,21 +43,24 @@ import io.raftwood.kv.KvResult.Totals;
 import io.raftwood.kv.KvResult.VersionMismatch;
 import io.raftwood.kv.KvResult.WrongKind;
 import io.raftwood.raft.Family;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The codec for results of family {@link Family#KV}, specified in {@code docs/internals/formats}.
  * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  *
- * <p>The results of a successful put and get are also written and read by hand: a layout takes
- * twice as long.
+ * <p>The results of a successful put and get, and pages, are also written and read by hand: a
+ * layout takes at least twice as long.
  */
 public final class KvResultCodec {
   private static final int FORMAT = 1;
   private static final int STORED = 1;
   private static final int FOUND = 5;
+  private static final int PAGE = 12;
   private static final int EXPIRING = 19;
   private static final int CROWDED_TAG = 23;
+  private static final int KINDS = RecordKind.values().length;
 
   /** The encoded {@link Crowded}. */
   public static final Bytes CROWDED = Bytes.of(FORMAT, CROWDED_TAG);
@@ -123,7 +126,7 @@ public final class KvResultCodec {
               11,
               Incremented.class,
               f -> new Incremented(f.u64(Incremented::number), f.u32(Incremented::version)))
-          .add(12, Page.class, KvResultCodec::page)
+          .add(PAGE, Page.class, KvResultCodec::page)
           .add(13, PageTooLarge.class, f -> new PageTooLarge())
           .add(
               14,
@@ -183,7 +186,7 @@ public final class KvResultCodec {
       int bytes = ByteWriter.varintLength(expiring.millisLeft()) + 1 + length(found);
       return write(start(bytes).u8(EXPIRING).varint(expiring.millisLeft()), found);
     }
-    return LAYOUT.encode(result);
+    return result instanceof Page page ? write(page) : LAYOUT.encode(result);
   }
 
   /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a result. */
@@ -207,6 +210,9 @@ public final class KvResultCodec {
       long millisLeft = in.varint();
       return in.u8() == FOUND ? new Expiring(millisLeft, readFound(in)) : null;
     }
+    if (tag == PAGE) {
+      return readPage(in);
+    }
     return tag == FOUND ? readFound(in) : null;
   }
 
@@ -222,9 +228,57 @@ public final class KvResultCodec {
     return Integer.BYTES + Long.BYTES + ByteWriter.sizedLength(found.value());
   }
 
+  private static int length(Optional<Bytes> bytes) {
+    return bytes.isPresent() ? 1 + ByteWriter.sizedLength(bytes.get()) : 1;
+  }
+
   private static Bytes write(ByteWriter out, Found found) {
     RecordFields.writeVersion(out.u8(FOUND), found.version());
     return out.u64(found.modRevision()).sized(found.value()).toBytes();
+  }
+
+  private static Bytes write(Page page) {
+    List<Listed> records = page.records();
+    RecordFields.require(records.size() <= PAGE_RECORDS_MAX, "count");
+    int bytes = 1 + Long.BYTES + length(page.last()) + ByteWriter.varintLength(records.size());
+    for (Listed listed : records) {
+      bytes += 1 + RecordFields.length(listed.id()) + Integer.BYTES + length(listed.value());
+    }
+    ByteWriter out = start(bytes).u8(PAGE).u8(page.end() ? 1 : 0).u64(page.passed());
+    write(out, page.last()).varint(records.size());
+    for (Listed listed : records) {
+      RecordFields.writeId(out.u8(listed.id().kind().number()), listed.id());
+      write(RecordFields.writeVersion(out, listed.version()), listed.value());
+    }
+    return out.toBytes();
+  }
+
+  private static ByteWriter write(ByteWriter out, Optional<Bytes> bytes) {
+    return bytes.isPresent() ? out.u8(1).sized(bytes.get()) : out.u8(0);
+  }
+
+  private static Page readPage(ByteReader in) {
+    boolean end = below(2, in) == 1;
+    long passed = in.u64();
+    Optional<Bytes> last = readOptional(in);
+    Listed[] records = new Listed[in.count(PAGE_RECORDS_MAX)];
+    for (int i = 0; i < records.length; i++) {
+      RecordId id = RecordFields.readId(in, RecordKind.of(below(KINDS, in)));
+      records[i] = new Listed(id, RecordFields.readVersion(in), readOptional(in));
+    }
+    return new Page(List.of(records), end, passed, last);
+  }
+
+  private static Optional<Bytes> readOptional(ByteReader in) {
+    return below(2, in) == 1 ? Optional.of(in.sized()) : Optional.empty();
+  }
+
+  private static int below(int limit, ByteReader in) {
+    int number = in.u8();
+    if (number >= limit) {
+      throw new MalformedBytesException("a flag or kind of " + number);
+    }
+    return number;
   }
 
   private static Expiring expiring(Fields<Expiring> f) {

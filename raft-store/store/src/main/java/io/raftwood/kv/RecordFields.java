@@ -31,9 +31,13 @@ public final class RecordFields {
 
   /** A writer with capacity for a tag, a record's name, and {@code payloadBytes} more. */
   static ByteWriter start(RecordId id, int format, int tag, int payloadBytes) {
+    return new ByteWriter(2 + length(id) + payloadBytes).u8(format).u8(tag);
+  }
+
+  /** How many bytes {@link #writeId} writes. */
+  static int length(RecordId id) {
     int table = id.kind().inTable() ? ByteWriter.sizedLength(id.table()) : 0;
-    int capacity = 2 + table + ByteWriter.sizedLength(id.name()) + payloadBytes;
-    return new ByteWriter(capacity).u8(format).u8(tag);
+    return table + ByteWriter.sizedLength(id.name());
   }
 
   static ByteWriter writeId(ByteWriter writer, RecordId id) {

@@ -2,6 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordKind;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +15,10 @@ import java.util.List;
  * need no escaping: the endpoints allow letters, digits, braces and {@code _:.} only.
  */
 final class ListingJson {
-  private static final String KEY = "{\"key\":\"";
-  private static final String VALUE = "\",\"val\":\"";
+  private static final byte[] KEY = ascii("{\"key\":\"");
+  private static final byte[] VALUE = ascii("\",\"val\":\"");
+  private static final byte[] VERSION = ascii("\",\"ver\":");
+  private static final byte[] END = ascii("}");
 
   private ListingJson() {}
 
@@ -35,59 +38,59 @@ final class ListingJson {
   }
 
   private static Bytes write(String start, List<Listed> records, boolean namesTables, String end) {
-    List<String> ends = records.stream().map(record -> end(record, namesTables)).toList();
     // The size must be exact, or the whole page is copied once more at the end.
     int bytes = start.length() + Math.max(0, records.size() - 1) + end.length();
-    for (int at = 0; at < records.size(); at++) {
-      bytes += contentLength(records.get(at)) + ends.get(at).length();
+    byte[][] ends = new byte[records.size()][];
+    for (int at = 0; at < ends.length; at++) {
+      ends[at] = end(records.get(at), namesTables);
+      bytes += contentLength(records.get(at)) + ends[at].length;
     }
     ByteWriter json = new ByteWriter(bytes).raw(ascii(start));
     Base64Text base64 = new Base64Text();
-    for (int at = 0; at < records.size(); at++) {
+    for (int at = 0; at < ends.length; at++) {
       if (at > 0) {
         json.u8(',');
       }
       content(records.get(at), base64, json);
-      json.raw(ascii(ends.get(at)));
+      json.raw(ends[at]);
     }
     return json.raw(ascii(end)).toBytes();
   }
 
   private static int contentLength(Listed record) {
-    int valueBytes =
-        record
-            .value()
-            .map(value ->
-                VALUE.length() + (isPlain(record) ? value.length() : Base64Text.length(value)))
-            .orElse(0);
-    return KEY.length() + Base64Text.length(record.id().name()) + valueBytes;
+    int bytes = KEY.length + Base64Text.length(record.id().name());
+    if (record.value().isPresent()) {
+      Bytes value = record.value().get();
+      bytes += VALUE.length + (isPlain(record) ? value.length() : Base64Text.length(value));
+    }
+    return bytes + VERSION.length + DecimalText.length(record.version());
   }
 
   private static void content(Listed record, Base64Text base64, ByteWriter json) {
-    base64.write(record.id().name(), json.raw(ascii(KEY)));
+    base64.write(record.id().name(), json.raw(KEY));
     if (record.value().isPresent()) {
-      json.raw(ascii(VALUE));
+      json.raw(VALUE);
       if (isPlain(record)) {
         json.raw(record.value().get());
       } else {
         base64.write(record.value().get(), json);
       }
     }
+    json.raw(VERSION).raw(DecimalText.format(record.version()));
   }
 
   private static boolean isPlain(Listed record) {
     return record.id().kind() == RecordKind.SORTED_SET_MEMBER;
   }
 
-  /** What follows an element's key and value; one character for each byte. */
-  private static String end(Listed record, boolean namesTables) {
+  /** What follows an element's version. */
+  private static byte[] end(Listed record, boolean namesTables) {
     RecordKind kind = record.id().kind();
-    String version = "\",\"ver\":" + record.version();
     if (!namesTables || !kind.inTable()) {
-      return version + "}";
+      return END;
     }
     String table = new String(record.id().table().unsafeArray(), StandardCharsets.ISO_8859_1);
-    return version + ",\"tb\":\"" + table + "\",\"ty\":\"" + kind.letter() + "\"}";
+    return ascii(",\"tb\":\"" + table + "\",\"ty\":\"" + kind.letter() + "\"}");
   }
 
   private static byte[] ascii(String text) {
