@@ -1,18 +1,14 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.storage.GapCursor;
 import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
-import io.raftwood.storage.Neighbours;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.UseGate;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * A snapshot of one tablet; thread-safe. Holds one use of the tablet's gate, which its creator has
@@ -63,44 +59,6 @@ final class RocksDbSnapshot implements StorageSnapshot {
   @Override
   public StorageCursor scanBackward(KeyRange range) {
     return cursor(range, true);
-  }
-
-  @Override
-  public Neighbours neighbours(KeyRange range, Bytes point) {
-    if (scans.gaps().first(range, false, stamp).isEmpty()
-        && moment.gaps().first(range, false).isEmpty()) {
-      Neighbours found = byOneIterator(range, point);
-      if (scans.tombstonesPassed() < GapCursor.TOMBSTONES_MIN) {
-        return found;
-      }
-    }
-    // Cursors find gaps, and seek past them.
-    return StorageSnapshot.super.neighbours(range, point);
-  }
-
-  /** Making a second iterator costs as much as moving it. */
-  private Neighbours byOneIterator(KeyRange range, Bytes point) {
-    gate.enter();
-    try (BoundedIterator iterator = new BoundedIterator(scans.db(), moment.options(), range)) {
-      Optional<Bytes> found = key(iterator, walk -> walk.seek(point.unsafeArray()));
-      boolean exact = found.filter(point::equals).isPresent();
-      Optional<Bytes> above = exact ? key(iterator, RocksIterator::next) : found;
-      // A walk that has ended cannot be moved, only set anew.
-      Optional<Bytes> below =
-          key(
-              iterator,
-              above.isPresent()
-                  ? RocksIterator::prev
-                  : walk -> walk.seekForPrev(point.unsafeArray()));
-      return new Neighbours(
-          exact && below.isPresent() ? key(iterator, RocksIterator::prev) : below, exact, above);
-    } finally {
-      gate.leave();
-    }
-  }
-
-  private static Optional<Bytes> key(BoundedIterator iterator, Consumer<RocksIterator> move) {
-    return iterator.move(move) ? Optional.of(Bytes.wrap(iterator.raw().key())) : Optional.empty();
   }
 
   private StorageCursor cursor(KeyRange range, boolean backward) {
