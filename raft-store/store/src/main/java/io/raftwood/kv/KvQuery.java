@@ -161,6 +161,7 @@ public sealed interface KvQuery {
    * @param after the last record of the page before; empty = from the beginning
    * @param size 1..{@link KvLimits#PAGE_RECORDS_MAX}
    * @param before the row key at which it ends, exclusive; from feature level 6
+   * @param namesOnly whether all versions are 0, which spares the lookups; from feature level 10
    */
   record Scan(
       Bytes table,
@@ -168,8 +169,19 @@ public sealed interface KvQuery {
       Optional<Bytes> after,
       int size,
       boolean withValues,
-      Optional<Bytes> before)
+      Optional<Bytes> before,
+      boolean namesOnly)
       implements KvQuery {
+    public Scan(
+        Bytes table,
+        Bytes prefix,
+        Optional<Bytes> after,
+        int size,
+        boolean withValues,
+        Optional<Bytes> before) {
+      this(table, prefix, after, size, withValues, before, false);
+    }
+
     public Scan(Bytes table, Bytes prefix, Optional<Bytes> after, int size, boolean withValues) {
       this(table, prefix, after, size, withValues, Optional.empty());
     }

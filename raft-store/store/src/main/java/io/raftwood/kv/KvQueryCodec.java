@@ -59,6 +59,7 @@ public final class KvQueryCodec {
   private static final int BOUNDED_SCAN = 73;
   private static final int REVERSE_BY_RANK = 74;
   private static final int RANK_OF = 76;
+  private static final int NAME_SCAN = 77;
 
   private static final Layout<SlotRange> SLOTS =
       f -> new SlotRange(f.u16(SlotRange::from), f.u16(SlotRange::to));
@@ -104,6 +105,7 @@ public final class KvQueryCodec {
                       f.varint(ListTable::offset, 0, OFFSET_MAX),
                       f.count(ListTable::size, 0, PAGE_RECORDS_MAX),
                       f.flag(ListTable::withValues)))
+          .add(NAME_SCAN, Scan.class, Scan::namesOnly, KvQueryCodec::nameScan)
           .add(SCAN, Scan.class, query -> query.before().isEmpty(), f -> scan(f, false))
           .add(BOUNDED_SCAN, Scan.class, f -> scan(f, true))
           .add(67, CountAll.class, f -> new CountAll())
@@ -174,6 +176,7 @@ public final class KvQueryCodec {
         || tag == LIST_TABLE
         || tag == SCAN
         || tag == BOUNDED_SCAN
+        || tag == NAME_SCAN
         || tag == COUNT_TABLES
         || tag == COUNT_RANGE;
   }
@@ -185,8 +188,10 @@ public final class KvQueryCodec {
 
   /** The lowest feature level at which all nodes read {@code bytes}; never throws. */
   public static int level(Bytes bytes) {
-    boolean ranks = bytes.length() >= 2 && bytes.at(1) >= REVERSE_BY_RANK && bytes.at(1) <= RANK_OF;
-    return ranks ? Feature.RECORD_VERBS.level() : FeatureLevel.FIRST;
+    int tag = bytes.length() < 2 ? 0 : bytes.at(1);
+    return tag >= REVERSE_BY_RANK && tag <= NAME_SCAN
+        ? Feature.RECORD_VERBS.level()
+        : FeatureLevel.FIRST;
   }
 
   private static Bytes ofRecord(RecordId id, int operation) {
@@ -232,6 +237,19 @@ public final class KvQueryCodec {
     RecordKind kind = f.field(CountRange::kind, KIND);
     return new CountRange(
         kind, f.field(CountRange::table, tableOf(kind)), f.field(CountRange::names, NAMES));
+  }
+
+  private static Scan nameScan(Fields<Scan> f) {
+    Scan scan = scan(f, false);
+    f.require(!scan.withValues(), "values");
+    return new Scan(
+        scan.table(),
+        scan.prefix(),
+        scan.after(),
+        scan.size(),
+        false,
+        f.optional(Scan::before, BYTES),
+        true);
   }
 
   private static Scan scan(Fields<Scan> f, boolean bounded) {

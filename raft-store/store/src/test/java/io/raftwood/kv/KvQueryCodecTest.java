@@ -83,6 +83,17 @@ class KvQueryCodecTest {
     assertThat(KvQueryCodec.level(GOLDEN.get("range-by-rank"))).isOne();
   }
 
+  @Test
+  void aScanOfNamesWaitsForLevelTen() {
+    keeps(
+        "scan-names",
+        new KvQuery.Scan(
+            Bytes.EMPTY, PREFIX, Optional.empty(), 10, false, Optional.of(PLACE), true));
+    assertThat(KvQueryCodec.level(GOLDEN.get("scan-names"))).isEqualTo(10);
+    assertThat(KvQueryCodec.isLong(GOLDEN.get("scan-names"))).isTrue();
+    notWritten(new KvQuery.Scan(HASH, PREFIX, Optional.empty(), 1, true, Optional.empty(), true));
+  }
+
   private void keeps(String name, KvQuery query) {
     assertThat(KvQueryCodec.encode(query)).as(name).isEqualTo(GOLDEN.get(name));
     assertThat(KvQueryCodec.decode(GOLDEN.get(name))).as(name).isEqualTo(query);

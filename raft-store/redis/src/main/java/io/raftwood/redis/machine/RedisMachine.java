@@ -27,6 +27,7 @@ import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
@@ -300,6 +301,10 @@ public final class RedisMachine implements TransactionalMachine {
   /** A command that a served group may lack is generic, and has a {@link CommandSpec#since}. */
   @Override
   public int queryLevel(Bytes query) {
+    Optional<Wrapped> wrapped = DatabaseCodec.unwrap(query);
+    if (wrapped.isPresent() && wrapped.get().family() == RECORDS.family()) {
+      return RECORDS.queryLevel(wrapped.get().payload());
+    }
     return InvocationCodec.isInvocation(query)
         ? specOf(query)
             .map(CommandSpec::level)
@@ -355,7 +360,7 @@ public final class RedisMachine implements TransactionalMachine {
         ? dispatch(context, read)
         : replyMetered(
             context,
-            isShort(read),
+            isShort(read) || read instanceof ObjectRead.PickName,
             read instanceof RedisRead.IfShort,
             view -> dispatch(view, read));
   }

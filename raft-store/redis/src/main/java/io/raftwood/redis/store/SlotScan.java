@@ -1,6 +1,7 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.scan.ClusterScan;
@@ -10,6 +11,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
@@ -168,16 +170,25 @@ final class SlotScan {
 
     @Override
     CompletableFuture<List<Bytes>> page(int size) {
-      Bytes prefix = scan.pattern().prefix();
-      return ClusterScan.page(
-              groups,
-              new ClusterScan.Request(Bytes.EMPTY, prefix, rest, size, false, endSlot()),
-              options)
+      return read(size, true)
+          // During a rolling upgrade, some nodes can only list keys with their versions.
+          .exceptionallyCompose(failure ->
+              Futures.cause(failure) instanceof LevelTooLowException
+                  ? read(size, false)
+                  : CompletableFuture.failedFuture(failure))
           .thenApply(page -> {
             stale |= page.stale();
             rest = page.value().next();
             return page.value().records().stream().map(key -> key.id().name()).toList();
           });
+    }
+
+    private CompletableFuture<Replicated<ClusterScan.Page>> read(int size, boolean namesOnly) {
+      Bytes prefix = scan.pattern().prefix();
+      return ClusterScan.page(
+          groups,
+          new ClusterScan.Request(Bytes.EMPTY, prefix, rest, size, false, endSlot(), namesOnly),
+          options);
     }
   }
 }

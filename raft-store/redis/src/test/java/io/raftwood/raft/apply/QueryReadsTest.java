@@ -82,7 +82,11 @@ class QueryReadsTest {
             new KvQuery.Range(RecordKind.KEY, Bytes.EMPTY, names, true, 2, true),
             new KvQuery.CountRange(RecordKind.KEY, Bytes.EMPTY, names),
             new KvQuery.ListTable(RecordKind.HASH_FIELD, TABLE, SlotRange.ALL, 0, 9, true),
-            new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, Optional.empty(), 9, true))
+            new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, Optional.empty(), 9, true),
+            new KvQuery.ListRecords(SlotRange.ALL, 0, 20, true),
+            new KvQuery.Scan(TABLE, Bytes.EMPTY, Optional.empty(), 9, true),
+            new KvQuery.Scan(Bytes.EMPTY, A, Optional.empty(), 1, false, Optional.empty(), true),
+            new KvQuery.Scan(Bytes.EMPTY, A, Optional.empty(), 99, false, Optional.empty(), true))
         .forEach(q -> all.put(q.toString(), new Query(Family.KV.id(), KvQueryCodec.encode(q))));
     Stream.of(
             "get p:a",

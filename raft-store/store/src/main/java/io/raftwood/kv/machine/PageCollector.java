@@ -17,6 +17,7 @@ import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The builder of one page of a listing. For one thread, within one query. */
 final class PageCollector {
@@ -35,6 +36,9 @@ final class PageCollector {
   private boolean mayBeShort;
   private Bytes last = Bytes.EMPTY;
 
+  /** For a page of names alone: which rows have to be looked up for their expiry. */
+  private Optional<Predicate<Bytes>> due = Optional.empty();
+
   /** A page of {@code size} records behind {@code offset} positions. */
   PageCollector(QueryContext context, long offset, int size, boolean withValues) {
     this.clock = context.clock();
@@ -49,6 +53,11 @@ final class PageCollector {
     mayBeShort = true;
   }
 
+  /** The page shows no versions, so only the records that are {@code due} are looked up. */
+  void takeNamesOnly(Predicate<Bytes> due) {
+    this.due = Optional.of(due);
+  }
+
   /** Positions left to skip. */
   long toSkip() {
     return offset - passed;
@@ -59,6 +68,11 @@ final class PageCollector {
     passed += positions;
   }
 
+  /** Passes by the current one of {@code rows}, while {@link #toSkip} is positive. */
+  void skip(StorageCursor rows) {
+    passed += foreign.skips(rows) ? 0 : 1;
+  }
+
   boolean isFull() {
     return records.size() == size;
   }
@@ -66,7 +80,7 @@ final class PageCollector {
   /**
    * Takes records until the rows or the page end. The rows are those of records, by slot.
    *
-   * @param view where {@code rows} are from, a consistent snapshot
+   * @param view where {@code rows} are from, at the same position
    * @return whether the page ended first: it is full in records or bytes, and more rows follow
    */
   boolean takeAll(StorageView view, StorageCursor rows) {
@@ -91,6 +105,12 @@ final class PageCollector {
 
   private boolean takeOne(StorageView view, StorageCursor rows) {
     RecordId id = RowKeys.recordId(rows.key());
+    if (due.isPresent()) {
+      boolean live =
+          !due.get().test(rows.key())
+              || RecordLocation.withoutValue(view, id, rows.value()).liveAt(clock);
+      return (!live || add(new Listed(id, 0, Optional.empty()))) && pass(rows.key());
+    }
     return take(
         rows.key(),
         id,
@@ -109,14 +129,18 @@ final class PageCollector {
       boolean valued = withValues && id.kind() != RecordKind.SET_MEMBER;
       Optional<Bytes> value =
           valued ? Optional.of(RecordReader.shownValue(id.kind(), row)) : Optional.empty();
-      Listed listed = new Listed(id, row.version(), value);
-      bytes += listed.bytes();
-      tooLarge = bytes > KvLimits.PAGE_BYTES_MAX && !records.isEmpty();
-      if (tooLarge) {
-        return false;
-      }
-      records.add(listed);
+      return add(new Listed(id, row.version(), value)) && pass(rowKey);
     }
+    return pass(rowKey);
+  }
+
+  private boolean add(Listed listed) {
+    bytes += listed.bytes();
+    tooLarge = bytes > KvLimits.PAGE_BYTES_MAX && !records.isEmpty();
+    return !tooLarge && records.add(listed);
+  }
+
+  private boolean pass(Bytes rowKey) {
     passed++;
     last = rowKey;
     return true;

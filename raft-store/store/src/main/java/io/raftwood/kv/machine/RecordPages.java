@@ -14,8 +14,11 @@ import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Listings by slot. What an offset leaves out is walked (a table's whole slots are skipped by their
@@ -23,21 +26,52 @@ import java.util.Optional;
  * a table.
  */
 record RecordPages(QueryContext context) {
+  /** A table's counts are read in parts, so that all pages find the same ones in the cache. */
+  private static final int COUNTED_SLOTS = 128;
+
+  /** Stepping over fewer rows costs little more than opening a cursor. */
+  private static final int CACHED_SKIP_MIN = 64;
+
+  /** About as many rows as the range cache keeps of one range. */
+  private static final int CACHED_SKIP_MAX = 4096;
+
+  /** The number of a table's records in a slot. */
+  private record SlotCount(int slot, long records) {}
+
   KvResult listRecords(KvQuery.ListRecords query) {
     PageCollector walk =
         new PageCollector(context, query.offset(), query.size(), query.withValues());
-    for (int slot = query.slots().from(); slot < query.slots().to(); slot++) {
-      if (takeSlot(walk, slot)) {
-        return walk.page(false);
+    Map<RecordKind, SeekingScan> scans = new EnumMap<>(RecordKind.class);
+    try {
+      for (int slot = query.slots().from(); slot < query.slots().to(); slot++) {
+        for (RecordKind kind : RecordKind.values()) {
+          SeekingScan rows = scans.computeIfAbsent(kind, _ -> scanOf(kind, query.slots()));
+          if (takeSlot(walk, rows, RowKeys.slot(kind, slot))) {
+            return walk.page(false);
+          }
+        }
       }
+      return walk.page(true);
+    } finally {
+      scans.values().forEach(SeekingScan::close);
     }
-    return walk.page(true);
   }
 
-  private boolean takeSlot(PageCollector walk, int slot) {
-    for (RecordKind kind : RecordKind.values()) {
-      if (take(walk, RowKeys.slot(kind, slot))) {
-        return true;
+  /**
+   * A client that pages through a file has the same rows skipped again and again. So a slot's first
+   * rows are skipped by a short scan, which the range cache can serve.
+   */
+  private boolean takeSlot(PageCollector walk, SeekingScan rows, KeyRange slot) {
+    int least = (int) Math.min(walk.toSkip(), CACHED_SKIP_MAX);
+    if (least < CACHED_SKIP_MIN || !rows.over(slot).hasNext()) {
+      return take(walk, rows, slot);
+    }
+    try (StorageCursor skipped = context.view().first(slot, false, least)) {
+      for (int seen = 1; skipped.next(); seen++) {
+        walk.skip(skipped);
+        if (seen == least) {
+          return take(walk, rows, behind(slot, skipped.key()));
+        }
       }
     }
     return false;
@@ -53,20 +87,29 @@ record RecordPages(QueryContext context) {
     }
     PageCollector walk =
         new PageCollector(context, query.offset(), query.size(), query.withValues());
-    return walk.page(!takeTable(walk, query));
+    Optional<SmallTable> small = SmallTable.read(context, query, table.get().figures());
+    if (small.isPresent()) {
+      return walk.page(!small.get().giveTo(walk));
+    }
+    IntFunction<KeyRange> rowsOf =
+        slot -> RowKeys.table(query.kind(), slot, query.table(), Bytes.EMPTY);
+    try (SeekingScan rows = scanOf(query.kind(), query.slots())) {
+      return walk.page(!takeTable(walk, rows, query.table(), query.slots(), rowsOf));
+    }
   }
 
-  private boolean takeTable(PageCollector walk, KvQuery.ListTable query) {
-    try (StorageCursor slots = Catalogues.tables(context).scan(Catalogue.slotsOf(query.table()))) {
-      while (slots.next()) {
-        int slot = Catalogue.slotOf(slots.key());
-        long count = Catalogue.countOf(slots.value());
-        if (!query.slots().contains(slot)) {
-          continue;
-        }
-        if (count <= walk.toSkip()) {
-          walk.skip(count);
-        } else if (take(walk, RowKeys.table(query.kind(), slot, query.table(), Bytes.EMPTY))) {
+  private boolean takeTable(
+      PageCollector walk,
+      SeekingScan rows,
+      Bytes table,
+      SlotRange slots,
+      IntFunction<KeyRange> rowsOf) {
+    for (int from = slots.from(); from < slots.to(); from += COUNTED_SLOTS) {
+      SlotRange part = new SlotRange(from, Math.min(from + COUNTED_SLOTS, slots.to()));
+      for (SlotCount count : counts(table, part)) {
+        if (count.records() <= walk.toSkip()) {
+          walk.skip(count.records());
+        } else if (take(walk, rows, rowsOf.apply(count.slot()))) {
           return true;
         }
       }
@@ -74,51 +117,66 @@ record RecordPages(QueryContext context) {
     return false;
   }
 
+  private List<SlotCount> counts(Bytes table, SlotRange slots) {
+    List<SlotCount> counts = new ArrayList<>();
+    KeyRange range = Catalogue.slotsOf(table, slots);
+    try (StorageCursor rows = Catalogues.tables(context).first(range, false, COUNTED_SLOTS)) {
+      while (rows.next()) {
+        counts.add(new SlotCount(Catalogue.slotOf(rows.key()), Catalogue.countOf(rows.value())));
+      }
+    }
+    return counts;
+  }
+
   /** One page of a scan, after the query's cursor. */
   KvResult scan(KvQuery.Scan query) {
     PageCollector walk = new PageCollector(context, 0, query.size(), query.withValues());
     walk.allowShortPage();
-    for (KeyRange range : scanned(query)) {
-      KeyRange rest = query.after().isPresent() ? behind(range, query.after().get()) : range;
-      rest = query.before().isPresent() ? before(rest, query.before().get()) : rest;
-      if (!rest.isEmpty() && take(walk, rest)) {
-        return walk.scanPage(false);
+    if (query.namesOnly()) {
+      walk.takeNamesOnly(DueRecords.read(context, query.size()));
+    }
+    Optional<RecordKind> kind =
+        query.table().isEmpty()
+            ? Optional.of(RecordKind.KEY)
+            : Catalogues.kindOf(context, query.table());
+    return walk.scanPage(kind.isEmpty() || !takeScanned(walk, query, kind.get()));
+  }
+
+  private boolean takeScanned(PageCollector walk, KvQuery.Scan query, RecordKind kind) {
+    int first = query.after().map(place -> slotAt(kind, place)).orElse(0);
+    int last = query.before().map(place -> slotAt(kind, place)).orElse(Slot.COUNT - 1);
+    SlotRange slots = new SlotRange(first, Math.max(first, last + 1));
+    try (SeekingScan rows = scanOf(kind, slots)) {
+      if (kind.inTable()) {
+        IntFunction<KeyRange> rowsOf =
+            slot -> rest(query, RowKeys.table(kind, slot, query.table(), query.prefix()));
+        return takeTable(walk, rows, query.table(), slots, rowsOf);
       }
-    }
-    return walk.scanPage(true);
-  }
-
-  private List<KeyRange> scanned(KvQuery.Scan query) {
-    if (query.table().isEmpty()) {
-      return query.prefix().isEmpty() ? List.of(RowKeys.keys(SlotRange.ALL)) : keysBySlot(query);
-    }
-    List<KeyRange> ranges = new ArrayList<>();
-    Optional<RecordKind> kind = Catalogues.kindOf(context, query.table());
-    try (StorageCursor slots = Catalogues.tables(context).scan(Catalogue.slotsOf(query.table()))) {
-      while (kind.isPresent() && slots.next()) {
-        int slot = Catalogue.slotOf(slots.key());
-        ranges.add(RowKeys.table(kind.get(), slot, query.table(), query.prefix()));
+      if (query.prefix().isEmpty()) {
+        return take(walk, rows, rest(query, RowKeys.keys(slots)));
       }
+      for (int slot = first; slot <= last; slot++) {
+        if (take(walk, rows, rest(query, RowKeys.keysWithPrefix(slot, query.prefix())))) {
+          return true;
+        }
+      }
+      return false;
     }
-    return ranges;
   }
 
-  private static List<KeyRange> keysBySlot(KvQuery.Scan query) {
-    List<KeyRange> ranges = new ArrayList<>();
-    int last = query.before().map(RecordPages::slotAt).orElse(Slot.COUNT - 1);
-    for (int slot = query.after().map(RecordPages::slotAt).orElse(0); slot <= last; slot++) {
-      ranges.add(RowKeys.keysWithPrefix(slot, query.prefix()));
-    }
-    return ranges;
-  }
-
-  /** The last slot whose keys begin at or before {@code place}, which may be any bytes; else 0. */
-  private static int slotAt(Bytes place) {
+  /** The last slot whose rows begin at or before {@code place}, which may be any bytes; else 0. */
+  private static int slotAt(RecordKind kind, Bytes place) {
     int slot = 0;
     for (int step = Slot.COUNT / 2; step > 0; step /= 2) {
-      slot += RowKeys.slot(RecordKind.KEY, slot + step).from().compareTo(place) <= 0 ? step : 0;
+      slot += RowKeys.slot(kind, slot + step).from().compareTo(place) <= 0 ? step : 0;
     }
     return slot;
+  }
+
+  /** The part of {@code range} within the query's bounds. */
+  private static KeyRange rest(KvQuery.Scan query, KeyRange range) {
+    KeyRange rest = query.after().isPresent() ? behind(range, query.after().get()) : range;
+    return query.before().isPresent() ? before(rest, query.before().get()) : rest;
   }
 
   private static KeyRange before(KeyRange range, Bytes place) {
@@ -133,9 +191,11 @@ record RecordPages(QueryContext context) {
     return next.compareTo(range.from()) > 0 ? new KeyRange(next, range.to()) : range;
   }
 
-  private boolean take(PageCollector walk, KeyRange range) {
-    try (StorageCursor rows = context.view().scan(range)) {
-      return walk.takeAll(context.view(), rows);
-    }
+  private SeekingScan scanOf(RecordKind kind, SlotRange slots) {
+    return new SeekingScan(context.view(), RowKeys.slot(kind, slots.to()).from());
+  }
+
+  private boolean take(PageCollector walk, SeekingScan rows, KeyRange range) {
+    return !range.isEmpty() && walk.takeAll(context.view(), rows.over(range));
   }
 }

@@ -10,6 +10,7 @@ import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.RowMemo;
+import io.raftwood.slot.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
@@ -237,6 +238,13 @@ public final class Catalogue {
   /** The slots where the table has records, each with their number: see {@link #slotOf}. */
   public static KeyRange slotsOf(Bytes table) {
     return KeyRange.prefix(slotPrefix(table, 0).toBytes());
+  }
+
+  /** Those of them that are among {@code slots}. */
+  public static KeyRange slotsOf(Bytes table, SlotRange slots) {
+    return KeyRange.of(
+        slotPrefix(table, 2).u16(slots.from()).toBytes(),
+        slotPrefix(table, 2).u16(slots.to()).toBytes());
   }
 
   /** The slot in a key of {@link #slotsOf}. */

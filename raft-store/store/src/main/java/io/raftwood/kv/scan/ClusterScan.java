@@ -63,6 +63,7 @@ public final class ClusterScan {
    * @param size most records of the page, 1..{@link KvLimits#PAGE_RECORDS_MAX}
    * @param withValues whether values are wanted
    * @param endSlot the slot before which a scan of keys ends; below {@link Slot#COUNT} from level 6
+   * @param namesOnly see {@link KvQuery.Scan}
    */
   public record Request(
       Bytes table,
@@ -70,11 +71,12 @@ public final class ClusterScan {
       Optional<ScanCursor> from,
       int size,
       boolean withValues,
-      int endSlot) {
+      int endSlot,
+      boolean namesOnly) {
     /** A scan up to the last slot. */
     public Request(
         Bytes table, Bytes prefix, Optional<ScanCursor> from, int size, boolean withValues) {
-      this(table, prefix, from, size, withValues, Slot.COUNT);
+      this(table, prefix, from, size, withValues, Slot.COUNT, false);
     }
 
     private Optional<Bytes> end() {
@@ -133,7 +135,8 @@ public final class ClusterScan {
             after.isEmpty() ? Optional.empty() : Optional.of(after),
             request.size() - records.size(),
             request.withValues(),
-            before.or(request::end));
+            before.or(request::end),
+            request.namesOnly());
     return replies
         .of(shard.name(), options, () -> groups.query(shard.name(), query, options))
         .thenApply(KvResult.Page.class::cast);

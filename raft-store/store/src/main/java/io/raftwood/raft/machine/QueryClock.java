@@ -73,7 +73,8 @@ public final class QueryClock {
     return outdated;
   }
 
-  private long presentMillis() {
+  /** The later of the replicated time and the leader's clock, which may be {@link #UNKNOWN}. */
+  public long presentMillis() {
     if (presentMillis < 0) {
       presentMillis = Math.max(appliedMillis, leaderMillis.getAsLong());
     }

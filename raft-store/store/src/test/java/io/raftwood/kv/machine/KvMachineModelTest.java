@@ -18,6 +18,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.OverlayBatch;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -147,8 +148,31 @@ class KvMachineModelTest {
         .as("seed %d step %d %s", SEED, step, query)
         .isEqualTo(new KvResult.Page(expected.records(), expected.end(), 0, Optional.empty()));
     assertThat(found.last().isPresent()).isEqualTo(expected.last().isPresent());
+    if (!query.withValues()) {
+      checkNames(step, behind(query, scan.map(Places::ofMachine)), found);
+    }
     scan = found.last().map(place -> new Places(query, place, expected.last().orElseThrow()));
     count(query, expected);
+  }
+
+  /** A scan of names has the same page, without its versions. */
+  private void checkNames(int step, KvQuery.Scan query, KvResult.Page page) {
+    KvQuery names =
+        new KvQuery.Scan(
+            query.table(),
+            query.prefix(),
+            query.after(),
+            query.size(),
+            false,
+            query.before(),
+            true);
+    List<KvResult.Listed> expected =
+        page.records().stream()
+            .map(listed -> new KvResult.Listed(listed.id(), 0, Optional.empty()))
+            .toList();
+    assertThat(ask(names))
+        .as("seed %d step %d %s", SEED, step, names)
+        .isEqualTo(new KvResult.Page(expected, page.end(), 0, page.last()));
   }
 
   private static KvQuery.Scan behind(KvQuery.Scan query, Optional<Bytes> place) {

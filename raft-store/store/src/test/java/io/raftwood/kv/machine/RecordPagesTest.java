@@ -11,12 +11,14 @@ import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.row.RowKeys;
+import io.raftwood.slot.Slot;
 import io.raftwood.slot.SlotRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -144,6 +146,29 @@ class RecordPagesTest {
 
     private KvResult list(SlotRange slots, long offset, int size) {
       return ask(new KvQuery.ListTable(RecordKind.SET_MEMBER, TABLE, slots, offset, size, true));
+    }
+
+    @Test
+    void passesWholeAndPartsOfCrowdedSlotsInAFile() {
+      List<RecordId> all = new ArrayList<>();
+      IntStream.range(0, 1 << 17)
+          .mapToObj(i -> Bytes.of(i >> 16, i >> 8 & 0xff, i & 0xff))
+          .filter(name -> Slot.of(name) < 2)
+          .forEach(name -> all.addAll(List.of(RecordId.key(name), RecordId.field(TABLE, name))));
+      assertThat(all).hasSizeGreaterThan(200);
+      all.forEach(id -> run.put(id, X, 0));
+      all.sort(
+          Comparator.comparing(RecordId::slot)
+              .thenComparing(RecordId::kind)
+              .thenComparing(RecordId::name));
+      for (int offset = 0; offset <= all.size(); offset++) {
+        KvResult.Page page =
+            (KvResult.Page) ask(new KvQuery.ListRecords(SlotRange.ALL, offset, 3, false));
+        assertThat(page.records().stream().map(Listed::id))
+            .as("offset %d", offset)
+            .containsExactlyElementsOf(all.subList(offset, Math.min(all.size(), offset + 3)));
+        assertThat(page.end()).isEqualTo(offset + 3 >= all.size());
+      }
     }
 
     @Test
