@@ -38,7 +38,7 @@ final class RangeCache {
   /** What the map and its objects take for a range, about. */
   private static final int ENTRY_BYTES = 256;
 
-  private static final int REMEMBERED_MISSES = 1024;
+  private static final int REMEMBERED_MISSES = 2048;
   private static final int OBJECT_VERSIONS = 1 << 16;
 
   /** Most that a range in the row cache takes, and most rows that may be asked of it. */
@@ -165,11 +165,16 @@ final class RangeCache {
     return unwritten.isEmpty() ? stored : new OverlaidCursor(stored, unwritten, walk.backward());
   }
 
-  /** Admits a range at its second miss, so that a single pass over a store copies nothing. */
+  /**
+   * Admits a range at its second miss, so that a single pass over a store copies nothing. A miss is
+   * noted in two places: with one, two ranges that share it and come in turns would never get in.
+   */
   private boolean missedBefore(int hash) {
     int place = hash & misses.length - 1;
-    boolean again = misses[place] == hash;
+    int other = hash >>> Integer.SIZE / 2 & misses.length - 1;
+    boolean again = misses[place] == hash || misses[other] == hash;
     misses[place] = hash;
+    misses[other] = hash;
     return again;
   }
 

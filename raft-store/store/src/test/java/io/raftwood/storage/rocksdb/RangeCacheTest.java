@@ -70,6 +70,18 @@ class RangeCacheTest {
   }
 
   @Test
+  void manyRangesThatComeInTurnsAreNearlyAllKept() {
+    for (int round = 0; round < 10; round++) {
+      walks = 0;
+      for (int i = 0; i < 800; i++) {
+        KeyRange range = KeyRange.prefix(Bytes.of(7, i >> 8, i & 0xff));
+        drain(walk(new RangeCache.Scan(1, 1, false, range, false), 100));
+      }
+    }
+    assertThat(walks).isLessThan(40);
+  }
+
+  @Test
   void aWalkThatWasGivenUpIsNotTakenForTheWholeRange() {
     List<Map.Entry<Bytes, Bytes>> rows = List.of(put(1, 10), put(2, 10));
     for (int i = 0; i < 3; i++) {
