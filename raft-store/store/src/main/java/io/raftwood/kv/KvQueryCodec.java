@@ -189,7 +189,10 @@ public final class KvQueryCodec {
   /** The lowest feature level at which all nodes read {@code bytes}; never throws. */
   public static int level(Bytes bytes) {
     int tag = bytes.length() < 2 ? 0 : bytes.at(1);
-    return tag >= REVERSE_BY_RANK && tag <= NAME_SCAN
+    if (tag == NAME_SCAN) {
+      return Feature.NAME_SCANS.level();
+    }
+    return tag >= REVERSE_BY_RANK && tag <= RANK_OF
         ? Feature.RECORD_VERBS.level()
         : FeatureLevel.FIRST;
   }

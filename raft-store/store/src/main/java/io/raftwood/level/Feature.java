@@ -120,6 +120,8 @@ public enum Feature {
   TREE_RANGES(10),
   /** Records have range deletions, changes of expiry, ranks and descending ranges of scores. */
   RECORD_VERBS(10),
+  /** A scan of records can ask for their names alone. */
+  NAME_SCANS(10),
   /** Nodes tell each other whether they keep history, before a change that would end it. */
   HISTORY_GUARD(10),
   /** The rank tree finds the offset of {@code LIMIT}, and is built at once for a stored result. */
