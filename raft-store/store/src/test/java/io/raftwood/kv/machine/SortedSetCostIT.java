@@ -48,7 +48,7 @@ class SortedSetCostIT {
   private final SplittableRandom random = new SplittableRandom(8);
 
   @Test
-  void aPageAnywhereCostsAtMostTwiceTheFirst(@TempDir Path directory) {
+  void aPageAnywhereCostsAtMostTwiceOneAtTheBeginning(@TempDir Path directory) {
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
         Tablet tablet = store.open("g")) {
       fill(tablet);
@@ -56,7 +56,8 @@ class SortedSetCostIT {
         QueryContext context = new QueryContext(view, CLOCK);
         List<LongSupplier> pages =
             List.of(
-                () -> rankPage(context, 0),
+                // The first page that descends the counts: the one at offset 0 needs none.
+                () -> rankPage(context, 1),
                 () -> rankPage(context, random.nextInt(MEMBERS - PAGE)),
                 () -> scorePage(context, random.nextInt(MEMBERS / 2)),
                 () -> rankPage(context, MEMBERS - PAGE));
