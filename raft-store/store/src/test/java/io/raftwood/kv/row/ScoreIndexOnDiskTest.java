@@ -119,7 +119,7 @@ class ScoreIndexOnDiskTest {
     for (int i = 0; i < 10; i++) {
       // Few different places, so that the caches are hit.
       int rank = random.nextInt(7) * MEMBERS / 6;
-      long score = random.nextInt(7) * SCORES / 6;
+      long score = (long) random.nextInt(7) * SCORES / 6;
       int lower = (int) Arrays.stream(scores).filter(other -> other < score).count();
       int expected = 1 + random.nextInt(40);
       int most = random.nextInt(60);
