@@ -11,6 +11,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
@@ -171,9 +172,8 @@ final class SlotScan {
     @Override
     CompletableFuture<List<Bytes>> page(int size) {
       return read(size, true)
-          // During a rolling upgrade, some nodes can only list keys with their versions.
           .exceptionallyCompose(failure ->
-              Futures.cause(failure) instanceof LevelTooLowException
+              mayBeOfLevel(Futures.cause(failure))
                   ? read(size, false)
                   : CompletableFuture.failedFuture(failure))
           .thenApply(page -> {
@@ -181,6 +181,15 @@ final class SlotScan {
             rest = page.value().next();
             return page.value().records().stream().map(key -> key.id().name()).toList();
           });
+    }
+
+    /**
+     * During a rolling upgrade, some nodes can only list keys with their versions. A node that has
+     * just started does not know that yet, and refuses at once as unavailable.
+     */
+    private boolean mayBeOfLevel(Throwable refusal) {
+      return refusal instanceof LevelTooLowException
+          || refusal instanceof GroupUnavailableException && !options.deadline().passed();
     }
 
     private CompletableFuture<Replicated<ClusterScan.Page>> read(int size, boolean namesOnly) {

@@ -10,7 +10,9 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.DatabaseCodec;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class SlotScanTest {
   private final InMemoryRedis group = new InMemoryRedis();
   private final List<KvQuery.Scan> served = new ArrayList<>();
+  private ReplicationException refusal = new LevelTooLowException("a scan of names");
 
   @Test
   void aStepHasTheSameReplyAtLevelNine() {
@@ -41,6 +44,13 @@ class SlotScanTest {
     served.clear();
     assertThat(stepAt(9)).isEqualTo(reply);
     assertThat(served).isNotEmpty().noneMatch(KvQuery.Scan::namesOnly);
+  }
+
+  @Test
+  void aNodeThatDoesNotKnowTheLevelYetServesAStep() {
+    group.call("set", "k", "v");
+    refusal = new GroupUnavailableException("this node has just started");
+    assertThat(stepAt(9)).isEqualTo(stepAt(10));
   }
 
   @Test
@@ -57,7 +67,7 @@ class SlotScanTest {
         (_, method, arguments) -> {
           if (method.getName().equals("query") && arguments[1] instanceof KvQuery.Scan scan) {
             if (KvQueryCodec.level(KvQueryCodec.encode(scan)) > level) {
-              return CompletableFuture.failedFuture(new LevelTooLowException("a scan of names"));
+              return CompletableFuture.failedFuture(refusal);
             }
             served.add(scan);
           }
