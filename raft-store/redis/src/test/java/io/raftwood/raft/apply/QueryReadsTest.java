@@ -22,6 +22,8 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.level.FeatureLevel;
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Family;
 import io.raftwood.raft.Query;
@@ -141,6 +143,31 @@ class QueryReadsTest {
   @Test
   void aQueryThatCommitsKeepOvertakingComesToAnEnd() {
     QUERIES.forEach((name, query) -> assertOfOnePosition(name, query, number -> true));
+  }
+
+  @Test
+  void anAttemptThatWasOvertakenKeepsNoWorkingMemory() {
+    replica.apply(clock, List.of(write("set large " + "v".repeat(1 << 20))));
+    KvQuery listing = new KvQuery.ListRecords(SlotRange.ALL, 0, 20, true);
+    Query query = new Query(Family.KV.id(), KvQueryCodec.encode(listing));
+    long undisturbed = memoryOf(query);
+    assertThat(undisturbed).isGreaterThan(1 << 20);
+    replica.afterEachLook(() -> {
+      if (MemoryMeter.mark() > 1 << 20) {
+        replica.afterEachLook(() -> {});
+        // A meter of its own keeps the commit out of the query's.
+        MemoryMeter.withoutGrant().run(() -> replica.apply(clock, List.of(write("del none"))));
+      }
+    });
+    assertThat(memoryOf(query)).isEqualTo(undisturbed);
+  }
+
+  private long memoryOf(Query query) {
+    return MemoryMeter.failing(WorkingMemory.UNBOUNDED.grant(WorkingMemory.Purpose.QUERY))
+        .run(() -> {
+          replica.ask(query);
+          return MemoryMeter.mark();
+        });
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.slot.Ownership;
@@ -47,6 +48,7 @@ final class QueryReads {
 
   /** Runs {@code reader} on the rows and time of one position, possibly more than once. */
   <T> T read(Function<QueryContext, T> reader) {
+    long memory = MemoryMeter.mark();
     for (int attempt = 0; attempt < PINNED_ATTEMPTS; attempt++) {
       PinnedView pinned = new PinnedView(tablet, position.index(), committing);
       LongSupplier confirmed =
@@ -57,6 +59,7 @@ final class QueryReads {
       try {
         return read(reader, pinned, confirmed);
       } catch (PinnedView.OvertakenException e) {
+        MemoryMeter.reset(memory);
         if (pinned.wantsSnapshot()) {
           break;
         }
