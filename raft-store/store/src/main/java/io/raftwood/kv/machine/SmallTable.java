@@ -46,14 +46,16 @@ record SmallTable(List<Entry> entries) {
       for (int seen = 0; rows.next(); seen++) {
         Bytes name = rows.key().slice(named.from().length());
         bytes += name.length();
-        // The figures lack the rows that a split has left behind, and the size of some sets.
-        if (seen == count || bytes > BYTES_MAX) {
-          return Optional.empty();
-        }
         RecordId id = new RecordId(query.kind(), query.table(), name);
         int slot = id.slot();
         if (query.slots().contains(slot)) {
-          entries.add(new Entry(slot, id, new RecordRow(rows.value())));
+          RecordRow row = new RecordRow(rows.value());
+          bytes += row.valueLength();
+          entries.add(new Entry(slot, id, row));
+        }
+        // The figures lack the rows that a split has left behind, and the size of some sets.
+        if (seen == count || bytes > BYTES_MAX) {
+          return Optional.empty();
         }
       }
     }

@@ -8,6 +8,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.row.RowKeys;
@@ -117,6 +118,19 @@ class RecordPagesTest {
           .isEqualTo(new KvResult.PageTooLarge());
       assertThat(names(ask(new KvQuery.RangeByRank(TABLE, 1, 16, false)))).hasSize(16);
       assertThat(names(ask(new KvQuery.RangeByScore(TABLE, -16, -1, 0, 17, false)))).hasSize(16);
+    }
+
+    /** The figures lack the rows that a split has left behind. */
+    @Test
+    void ofASmallTableIsBoundedWhateverItsFiguresSay() {
+      KvQuery.ListTable query =
+          new KvQuery.ListTable(RecordKind.HASH_FIELD, TABLE, SlotRange.ALL, 0, 10, false);
+      KvStats figures = new KvStats(10, 10, 10);
+      run.raise();
+      run.put(RecordId.field(TABLE, X), X, 0);
+      assertThat(SmallTable.read(run.context(), query, figures)).isPresent();
+      run.put(RecordId.field(TABLE, X), zeros(MIB), 0);
+      assertThat(SmallTable.read(run.context(), query, figures).isPresent()).isFalse();
     }
 
     @Test
