@@ -116,6 +116,29 @@ class LargeCollectionsTest {
   }
 
   @Test
+  void noCursorPassesTheTombstonesOfManyAcknowledgedEntries() {
+    InMemoryRedis redis = new InMemoryRedis(counted(Tablet.class, tablet), LEVEL);
+    redis.call(words("xgroup create x g 0 mkstream"));
+    redis.call("eval", "for i = 1, 1000 do redis.call('xadd', 'x', i, 'f', 'v') end", "0");
+    redis.call(words("xreadgroup group g c streams x >"));
+    redis.call(words("xack x g " + each(90, 990, i -> "" + i)));
+
+    expect(redis, "xpending x g idle 1000 - + 10", 110, 0);
+    expect(redis, "xpending x g idle 1000 - + 10 c", 210, 0);
+  }
+
+  @Test
+  void noCursorReadsALongMemberForAFewLookups() {
+    InMemoryRedis redis = new InMemoryRedis(counted(Tablet.class, tablet), LEVEL);
+    redis.call(words("sadd few " + each(0, 100, i -> "m" + i)));
+    redis.call(words("sadd wide " + each(100, 200, i -> "m" + i) + " " + "w".repeat(200_000)));
+
+    // Only the first set is walked. A command can name the other one 100,000 times.
+    expect(redis, "sdiff few wide", 110, 101);
+    expect(redis, "sintercard 2 few wide", 110, 101);
+  }
+
+  @Test
   void aLongReadLeavesTheIoThreadEarlyAndAScriptCannotCatchThat() {
     InMemoryRedis redis = new InMemoryRedis(counted(Tablet.class, tablet), LEVEL);
     redis.call(words("rpush l " + each(0, 17_000, i -> "" + i)));

@@ -125,15 +125,22 @@ public sealed class ConsumerGroup permits StoredGroup {
 
   /** Walks over the pending entries from {@code from} on. */
   public boolean pending(StreamId from, Predicate<Pending> more) {
-    return pending.walk(view, from, link -> more.test(decode(link)));
+    return pending.walk(view, isDense(pending), from, link -> more.test(decode(link)));
   }
 
   /** Walks over one consumer's pending entries from {@code from} on. */
   public boolean pending(Member consumer, StreamId from, Predicate<Pending> more) {
-    try (AscendingLookups rows = pending.lookups(view)) {
+    boolean dense = isDense(consumer.pending);
+    try (AscendingLookups rows = pending.lookups(view, dense)) {
       return consumer.pending.walk(
-          view, from, link -> more.test(decode(pending.get(rows, link.id()))));
+          view, dense, from, link -> more.test(decode(pending.get(rows, link.id()))));
     }
+  }
+
+  /** Whether {@code chain} has much of what the group has read; the rest may be tombstones. */
+  private boolean isDense(IdChain chain) {
+    return entriesRead() != StreamPart.UNKNOWN
+        && entriesRead() <= chain.size() * AscendingLookups.ROWS_PER_LOOKUP;
   }
 
   private Pending decode(IdChain.Link link) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.redis.StreamId;
+import io.raftwood.kv.redis.StreamPart;
 import io.raftwood.raft.machine.AscendingLookups;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
@@ -16,8 +17,8 @@ import java.util.function.Predicate;
 /**
  * A doubly linked list of rows, ordered by stream ID. Pending entries are acknowledged in any
  * order, so one that is not would keep a floor down, and a scan would step over the tombstones of
- * all that came after it. A walk along the links meets none; only a query's long walk goes on by a
- * cursor.
+ * all that came after it. A walk along the links meets none; only a query's long walk over a dense
+ * chain goes on by a cursor.
  *
  * @param prefix of the keys of its rows
  * @param first {@link StreamId#MIN} if there is none; so with {@code last} and in links
@@ -57,9 +58,11 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
 
   /**
    * Shows the links from {@code from} on while {@code more} holds; returns whether it saw them all.
+   *
+   * @param dense whether few tombstones can lie between the links
    */
-  boolean walk(StorageView view, StreamId from, Predicate<Link> more) {
-    try (AscendingLookups rows = lookups(view)) {
+  boolean walk(StorageView view, boolean dense, StreamId from, Predicate<Link> more) {
+    try (AscendingLookups rows = lookups(view, dense)) {
       for (StreamId at = ceiling(view, from); !at.equals(NONE); ) {
         Link link = get(rows, at);
         if (!more.test(link)) {
@@ -72,10 +75,12 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
   }
 
   /** For {@link #get(AscendingLookups, StreamId)}. A command may change the chain that it walks. */
-  AscendingLookups lookups(StorageView view) {
-    return view instanceof StorageBatch
-        ? AscendingLookups.oneByOne(view)
-        : AscendingLookups.within(view, KeyRange.of(key(first), FoundStream.behind(key(last))));
+  AscendingLookups lookups(StorageView view, boolean dense) {
+    if (!dense || view instanceof StorageBatch) {
+      return AscendingLookups.oneByOne(view);
+    }
+    KeyRange rows = KeyRange.of(key(first), FoundStream.behind(key(last)));
+    return AscendingLookups.within(view, rows, StreamPart.NAME_BYTES_MAX);
   }
 
   /** The link of {@code id}, which the chain has. */

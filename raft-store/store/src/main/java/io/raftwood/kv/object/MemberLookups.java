@@ -1,6 +1,7 @@
 package io.raftwood.kv.object;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.raft.machine.AscendingLookups;
 import java.util.Optional;
@@ -16,9 +17,10 @@ public final class MemberLookups implements AutoCloseable {
   /** For about {@code expected} lookups in {@code set}. With 0 it opens no cursor. */
   public MemberLookups(FoundObject set, long expected) {
     this.number = set.row().number();
+    long longest = Math.min(set.bytes().orElse(Long.MAX_VALUE), KvLimits.ELEMENT_BYTES_MAX);
     this.rows =
         set.size() <= expected * AscendingLookups.ROWS_PER_LOOKUP
-            ? AscendingLookups.within(set.view(), ObjectKeys.elements(number, 0))
+            ? AscendingLookups.within(set.view(), ObjectKeys.elements(number, 0), longest)
             : AscendingLookups.oneByOne(set.view());
   }
 

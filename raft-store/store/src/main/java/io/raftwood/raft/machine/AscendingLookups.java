@@ -27,6 +27,7 @@ public final class AscendingLookups implements AutoCloseable {
   private MeteredView metered;
 
   private final Optional<Bytes> end;
+  private final long longestRow;
   private int lookups;
   private long bytesLeft;
 
@@ -38,22 +39,29 @@ public final class AscendingLookups implements AutoCloseable {
 
   private Bytes rowValue = Bytes.EMPTY;
 
-  private AscendingLookups(StorageView view, MeteredView metered, Optional<Bytes> end) {
+  private AscendingLookups(
+      StorageView view, MeteredView metered, Optional<Bytes> end, long longestRow) {
     this.view = view;
     this.metered = metered;
     this.end = end;
+    this.longestRow = longestRow;
   }
 
-  /** For keys within {@code range}. */
-  public static AscendingLookups within(StorageView view, KeyRange range) {
+  /**
+   * For keys within {@code range}, which must not have many more tombstones than rows.
+   *
+   * @param longestRow about the most bytes of a row. Any step may read so many, so no cursor is
+   *     opened until the lookups have paid for that.
+   */
+  public static AscendingLookups within(StorageView view, KeyRange range, long longestRow) {
     return view instanceof MeteredView meter && meter.mayScanForLookups()
-        ? new AscendingLookups(view, meter, range.to())
+        ? new AscendingLookups(view, meter, range.to(), longestRow)
         : oneByOne(view);
   }
 
   /** Plain lookups, of any keys, in rows that may change. */
   public static AscendingLookups oneByOne(StorageView view) {
-    return new AscendingLookups(view, null, Optional.empty());
+    return new AscendingLookups(view, null, Optional.empty(), 0);
   }
 
   /** The value under {@code key}, which is not below the key of the last call. */
@@ -70,7 +78,7 @@ public final class AscendingLookups implements AutoCloseable {
   private boolean reach(Bytes key) {
     bytesLeft += (long) ROWS_PER_LOOKUP * Math.max(ROW_BYTES, key.length());
     if (cursor == null) {
-      if (lookups++ < LOOKUPS_FIRST) {
+      if (lookups++ < LOOKUPS_FIRST || bytesLeft < longestRow) {
         return false;
       }
       cursor = metered.unmetered().scan(new KeyRange(key, end));

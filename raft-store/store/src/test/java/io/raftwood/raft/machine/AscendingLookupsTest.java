@@ -70,7 +70,7 @@ class AscendingLookupsTest {
       MeteredView merged = kinds.get(round % 3).apply(WorkAccount.of(Long.MAX_VALUE));
       // The second pass finds the rows that a transaction has kept.
       for (int pass = 0; pass < 2; pass++) {
-        try (AscendingLookups rows = AscendingLookups.within(merged, RANGE)) {
+        try (AscendingLookups rows = AscendingLookups.within(merged, RANGE, 0)) {
           for (Bytes key : keys) {
             assertThat(rows.get(key)).isEqualTo(plain.get(key));
             assertThat(merged.account().spent()).isEqualTo(plain.account().spent());
@@ -85,7 +85,7 @@ class AscendingLookupsTest {
     lookups = 0;
     steps = 0;
     try (AscendingLookups rows =
-        AscendingLookups.within(new MeteredView(counted, account), RANGE)) {
+        AscendingLookups.within(new MeteredView(counted, account), RANGE, 0)) {
       keys.forEach(rows::get);
     }
   }
