@@ -79,6 +79,16 @@ public interface Archive {
     return put(context, rule, unit.get(0));
   }
 
+  /** Puts {@code units} one after the other, and returns the outcome of each. */
+  default List<Landing> putUnits(ApplyContext context, RestoreRule rule, List<List<Bytes>> units) {
+    return units.stream().map(unit -> putUnit(context, rule, unit)).toList();
+  }
+
+  /** Reads the rows that {@link #putUnit} will. It may change {@code scratch}. */
+  default void prefetch(ApplyContext scratch, RestoreRule rule, List<Bytes> unit) {
+    putUnit(scratch, rule, unit);
+  }
+
   /** Names what {@code item} is a part of, unless it has landed as it should. */
   default Optional<Unstored> unstored(Bytes item, Landing landing) {
     return Optional.empty();

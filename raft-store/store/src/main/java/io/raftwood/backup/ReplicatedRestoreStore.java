@@ -224,9 +224,12 @@ public final class ReplicatedRestoreStore implements RestoreStore {
   private boolean isOfFewer(RestoreResult result, Chunk chunk, List<List<Bytes>> units) {
     long deferred = result.unstored().stream().filter(Unstored::deferred).count();
     long landed = result.written() + result.kept() + result.expired() + result.refused();
+    if (result.status() != RestoreResult.Status.DONE || landed + deferred >= units.size()) {
+      return false;
+    }
+    // Two units of one key count once if only items of other groups were between them.
     List<Bytes> items = units.stream().flatMap(List::stream).toList();
-    return result.status() == RestoreResult.Status.DONE
-        && landed + deferred < archive(chunk.family).units(chunk.rule, items).size();
+    return landed + deferred < archive(chunk.family).units(chunk.rule, items).size();
   }
 
   private static int firstCommandUnits(List<List<Bytes>> units) {

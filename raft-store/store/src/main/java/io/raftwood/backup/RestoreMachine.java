@@ -72,7 +72,7 @@ public final class RestoreMachine implements Machine {
     return RestoreCommand.decode(command) instanceof RestoreCommand.Put put
         ? Prefetch.firstThenEach(
             archive(put.family()).units(put.rule(), put.items()),
-            (scratch, unit) -> archive(put.family()).putUnit(scratch, put.rule(), unit))
+            (scratch, unit) -> archive(put.family()).prefetch(scratch, put.rule(), unit))
         : Prefetch.NONE;
   }
 
@@ -145,11 +145,12 @@ public final class RestoreMachine implements Machine {
           command.rule() != RestoreRule.RESTORE
               && Feature.CONTINUED_IMPORTS.isEnabledAt(context.level());
       Set<Unstored> unstored = new LinkedHashSet<>();
-      for (List<Bytes> unit : archive.units(command.rule(), command.items())) {
-        Archive.Landing landing = archive.putUnit(context, command.rule(), unit);
-        landed[landing.ordinal()]++;
+      List<List<Bytes>> units = archive.units(command.rule(), command.items());
+      List<Archive.Landing> landings = archive.putUnits(context, command.rule(), units);
+      for (int i = 0; i < units.size(); i++) {
+        landed[landings.get(i).ordinal()]++;
         if (names) {
-          archive.unstored(unit.get(0), landing).ifPresent(unstored::add);
+          archive.unstored(units.get(i).get(0), landings.get(i)).ifPresent(unstored::add);
         }
       }
       if (!command.redisAlone()) {

@@ -12,6 +12,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.object.ElementImport;
 import io.raftwood.kv.object.ObjectArchive;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.redis.DatabaseItem;
@@ -39,6 +40,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -249,11 +251,46 @@ public final class RecordArchive implements Archive {
 
   @Override
   public Landing putUnit(ApplyContext context, RestoreRule rule, List<Bytes> unit) {
-    DatabaseItem first = DatabaseItem.decode(unit.get(0));
-    ApplyContext database = Databases.in(first.database(), context);
-    if (!(rule.isOfWholeKeys() || rule.continues()) || !ElementItem.isOne(first.item())) {
-      return putInto(database, rule, first.item());
+    return putUnits(context, rule, List.of(unit)).getFirst();
+  }
+
+  @Override
+  public List<Landing> putUnits(ApplyContext context, RestoreRule rule, List<List<Bytes>> units) {
+    List<Landing> landings = new ArrayList<>(units.size());
+    ElementImport elements = new ElementImport(rule);
+    for (List<Bytes> unit : units) {
+      DatabaseItem first = DatabaseItem.decode(unit.get(0));
+      ApplyContext database = Databases.in(first.database(), context);
+      if (!ElementItem.isOne(first.item())) {
+        elements.save();
+        landings.add(putRecord(database, rule, RecordItem.decode(first.item())));
+      } else if (rule.isOfWholeKeys() || rule.continues()) {
+        landings.add(putObject(database, rule, unit));
+      } else {
+        landings.add(putElement(database, elements, ElementItem.decode(first.item())));
+      }
     }
+    elements.save();
+    return landings;
+  }
+
+  /** Most keys are new, and then the lookups of the name are all that a put reads. */
+  @Override
+  public void prefetch(ApplyContext scratch, RestoreRule rule, List<Bytes> unit) {
+    DatabaseItem first = DatabaseItem.decode(unit.get(0));
+    ApplyContext database = Databases.in(first.database(), scratch);
+    RecordId id =
+        ElementItem.isOne(first.item())
+            ? RecordId.key(ElementItem.decode(first.item()).object())
+            : RecordItem.decode(first.item()).id();
+    if (id.kind().inTable()
+        || StoredObject.stored(database, id.name()).isPresent()
+        || StoredRecord.withoutValue(database, id).exists()) {
+      putUnit(scratch, rule, unit);
+    }
+  }
+
+  private static Landing putObject(ApplyContext database, RestoreRule rule, List<Bytes> unit) {
     List<ElementItem> elements =
         unit.stream().map(item -> ElementItem.decode(DatabaseItem.decode(item).item())).toList();
     return rule.continues()
@@ -291,16 +328,13 @@ public final class RecordArchive implements Archive {
     }
   }
 
-  private static Landing putInto(ApplyContext context, RestoreRule rule, Bytes bytes) {
-    if (ElementItem.isOne(bytes)) {
-      ElementItem element = ElementItem.decode(bytes);
-      Landing landing = ObjectArchive.put(context, rule, element);
-      if (landing == Landing.WRITTEN) {
-        context.changes().event(EventName.RESTORE, element.type().number(), element.object());
-      }
-      return landing;
+  private static Landing putElement(
+      ApplyContext context, ElementImport elements, ElementItem element) {
+    Landing landing = elements.put(context, element);
+    if (landing == Landing.WRITTEN) {
+      context.changes().event(EventName.RESTORE, element.type().number(), element.object());
     }
-    return putRecord(context, rule, RecordItem.decode(bytes));
+    return landing;
   }
 
   private static Landing putRecord(ApplyContext context, RestoreRule rule, RecordItem item) {

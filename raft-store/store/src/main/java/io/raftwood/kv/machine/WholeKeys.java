@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.object.BloomArchive;
 import io.raftwood.kv.object.Documents;
-import io.raftwood.kv.object.ObjectArchive;
+import io.raftwood.kv.object.ElementImport;
 import io.raftwood.kv.object.StoredKey;
 import io.raftwood.kv.object.StoredObject;
 import io.raftwood.kv.redis.DatabaseItem;
@@ -66,7 +66,9 @@ final class WholeKeys {
     if (exists) {
       new StoredObject(context, name).clearName();
     }
-    live.forEach(element -> ObjectArchive.put(context, RestoreRule.IMPORT, element));
+    ElementImport added = new ElementImport(RestoreRule.IMPORT);
+    live.forEach(element -> added.put(context, element));
+    added.save();
     context.changes().event(EventName.RESTORE, live.get(0).type().number(), name);
     return exists ? Landing.REPLACED : Landing.WRITTEN;
   }

@@ -173,43 +173,6 @@ public final class ObjectArchive {
     return Optional.empty();
   }
 
-  /**
-   * Like {@link io.raftwood.backup.Archive#put}. An import adds elements to an object that is
-   * there.
-   */
-  public static Landing put(ApplyContext context, RestoreRule rule, ElementItem item) {
-    if (item.isExpiredAt(context.clockMillis())) {
-      return Landing.EXPIRED;
-    }
-    return Documents.checked(item)
-        .map(checked -> putChecked(context, rule, checked))
-        .orElse(Landing.REFUSED);
-  }
-
-  private static Landing putChecked(ApplyContext context, RestoreRule rule, ElementItem item) {
-    StoredObject object = new StoredObject(context, item.object());
-    long last = object.row().map(ObjectRow::modRevision).orElse(0L);
-    Landing landing =
-        object.found().isPresent()
-            ? beside(rule, object, item)
-            : begin(context, rule, object, item);
-    if (landing == Landing.WRITTEN) {
-      landing =
-          switch (item.type()) {
-            case LIST -> ListArchive.put(new StoredList(object), rule, item);
-            case STREAM -> StreamArchive.put(new StoredStream(context, object), rule, item);
-            case HASH, SET, SORTED_SET -> putElement(object, rule, item);
-            case JSON -> Documents.put(object, rule, item);
-            case BLOOM -> BloomArchive.put(object, rule, item);
-          };
-    }
-    if (landing == Landing.WRITTEN) {
-      boolean restores = rule == RestoreRule.RESTORE;
-      object.save(restores ? Math.max(last, item.modRevision()) : context.revision());
-    }
-    return landing;
-  }
-
   /** Puts adjacent elements of one object by a rule that continues keys. */
   public static Landing putPiece(ApplyContext context, RestoreRule rule, List<ElementItem> piece) {
     ElementItem first = piece.get(0);
@@ -220,7 +183,9 @@ public final class ObjectArchive {
       return Landing.DEFERRED;
     }
     Set<Landing> landed = EnumSet.noneOf(Landing.class);
-    piece.forEach(item -> landed.add(put(context, rule, item)));
+    ElementImport elements = new ElementImport(rule);
+    piece.forEach(item -> landed.add(elements.put(context, item)));
+    elements.save();
     StoredObject after = new StoredObject(context, first.object());
     // A client may have begun the key anew. An expiry that a client has set stays.
     boolean lacksExpiry =
@@ -238,35 +203,5 @@ public final class ObjectArchive {
         .filter(landed::contains)
         .findFirst()
         .orElse(Landing.EXPIRED);
-  }
-
-  /** Makes the object that an item is of, unless a key has its name. */
-  private static Landing begin(
-      ApplyContext context, RestoreRule rule, StoredObject object, ElementItem item) {
-    boolean restores = rule == RestoreRule.RESTORE;
-    if (StoredKey.withoutValue(context, item.object()).found().isPresent()) {
-      return restores ? Landing.KEPT : Landing.REFUSED;
-    }
-    object.begin(item.type(), restores ? item.created() : context.revision());
-    object.expireAt(item.expiryMillis());
-    return Landing.WRITTEN;
-  }
-
-  /** Whether an item may be written into the object that has its name. */
-  private static Landing beside(RestoreRule rule, StoredObject object, ElementItem item) {
-    ObjectRow there = object.row().orElseThrow();
-    if (rule == RestoreRule.RESTORE && there.created() != item.created()) {
-      // A client has created another object of that name meanwhile.
-      return Landing.KEPT;
-    }
-    return there.type() == item.type() ? Landing.WRITTEN : Landing.REFUSED;
-  }
-
-  private static Landing putElement(StoredObject object, RestoreRule rule, ElementItem item) {
-    if (!rule.overwrites() && object.found().orElseThrow().has(item.element())) {
-      return Landing.KEPT;
-    }
-    object.put(item.element(), item.value(), item.fieldExpiryMillis());
-    return Landing.WRITTEN;
   }
 }
