@@ -206,9 +206,10 @@ public final class TextLines implements Closeable {
   /** Bytes from {@code from} to the end of the line or of the text, or more than {@code most}. */
   private int lengthOfLine(long most) {
     int length = 0;
+    int step = encoding.unit();
     while (true) {
-      for (; from + length + encoding.unit() <= to; length += encoding.unit()) {
-        if (unit(from + length) == '\n') {
+      for (; from + length + step <= to; length += step) {
+        if ((step == 1 ? buffer[from + length] : unit(from + length)) == '\n') {
           return length;
         }
       }

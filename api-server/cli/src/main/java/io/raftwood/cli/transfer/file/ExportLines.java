@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The lines that {@code raftwood export} writes. */
 final class ExportLines implements ImportFile {
@@ -59,7 +60,8 @@ final class ExportLines implements ImportFile {
   void check(TransferProgress pace) throws IOException {
     pace.expect(input.size());
     try {
-      read(0, Visitor.of(item -> {}, bytes -> pace.passed("checking", bytes, 1)));
+      seek(0);
+      visit(Visitor.of(item -> {}, bytes -> pace.passed("checking", bytes, 1)), line -> {});
     } catch (InvalidLineException e) {
       // The import stops at this line too, and says what it has done by then.
     } finally {
@@ -99,16 +101,21 @@ final class ExportLines implements ImportFile {
   }
 
   private void count(String line) {
-    read.update((line + "\n").getBytes(StandardCharsets.UTF_8));
+    read.update(line.getBytes(StandardCharsets.UTF_8));
+    read.update((byte) '\n');
   }
 
   @Override
   public void read(long skipped, Visitor visitor) throws IOException {
     seek(skipped);
+    visit(visitor, this::count);
+  }
+
+  private void visit(Visitor visitor, Consumer<String> digested) {
     long bytes = lines.bytes();
     for (Optional<String> line = next(); line.isPresent(); line = next()) {
       parse(line.get()).ifPresent(item -> visitor.item(lines.lines(), item));
-      count(line.get());
+      digested.accept(line.get());
       visitor.passed(lines.lines(), lines.bytes() - bytes);
       bytes = lines.bytes();
     }
