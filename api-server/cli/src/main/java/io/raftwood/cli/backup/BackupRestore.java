@@ -2,8 +2,11 @@ package io.raftwood.cli.backup;
 
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestWindow;
+import io.raftwood.cli.client.RequestWindow.Names;
 import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
@@ -11,6 +14,8 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.client.transport.Retry;
+import io.raftwood.kv.redis.DatabaseItem;
+import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.redis.machine.script.LibraryArchive;
 import io.raftwood.redis.script.Library;
 import io.raftwood.server.response.ImportResponse;
@@ -87,7 +92,11 @@ final class BackupRestore {
           request("put", id)
               .with("family", part.family())
               .with("redis-alone", String.valueOf(manifest.redisAlone()));
-      reader.read(part, (payload, items) -> put(request, part, shift.page(part, payload), items));
+      // Parts do not overlap: if a table has another kind in each, the first one counts.
+      try (RequestWindow window = new RequestWindow()) {
+        reader.read(
+            part, (payload, items) -> put(window, request, part, shift.page(part, payload), items));
+      }
     }
     // Behind the data, which is not to be evicted half restored; before the end, so that it
     // resumes.
@@ -145,9 +154,35 @@ final class BackupRestore {
         .with("id", id);
   }
 
-  private void put(ApiRequest request, Manifest.Part part, Bytes payload, int items) {
-    ImportResponse counts =
-        ResponseBody.read(session.send(request.withBody(payload)).text(), ImportResponse.class);
+  private void put(
+      RequestWindow window, ApiRequest request, Manifest.Part part, Bytes page, int items) {
+    window.send(
+        part.hasRecords() ? dividedObjects(page) : new Names().add(part.family()),
+        page.length(),
+        () -> ResponseBody.read(session.send(request.withBody(page)).text(), ImportResponse.class),
+        counts -> count(part, page, counts));
+    pace.passed(part.content() + " of " + part.group(), page.length() + 4L, items);
+  }
+
+  /** A part has each name once, so pages share only the objects that begin or end them. */
+  private static Names dividedObjects(Bytes page) {
+    Names names = new Names();
+    List<Bytes> items = ArchivePage.decodeItems(page);
+    try {
+      for (Bytes end : items.isEmpty() ? items : List.of(items.getFirst(), items.getLast())) {
+        Bytes item = DatabaseItem.decode(end).item();
+        if (ElementItem.isOne(item)) {
+          names.add(ElementItem.decode(item).object().hashCode());
+        }
+      }
+    } catch (MalformedBytesException _) {
+      // Only a newer node can read these items, so their pages go one by one.
+      names.add(0);
+    }
+    return names;
+  }
+
+  private void count(Manifest.Part part, Bytes payload, ImportResponse counts) {
     written += counts.written();
     kept += counts.kept();
     expired += counts.expired();
@@ -163,7 +198,6 @@ final class BackupRestore {
               + ": those that clients have loaded here"
               + " have one of its functions, or leave it no space");
     }
-    pace.passed(part.content() + " of " + part.group(), payload.length() + 4L, items);
   }
 
   private void report(ClusterSummary cluster, TimeShift shift) {

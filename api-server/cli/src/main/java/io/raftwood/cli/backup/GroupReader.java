@@ -7,14 +7,17 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestWindow;
+import io.raftwood.cli.client.RequestWindow.Names;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.client.transport.Retry;
 import io.raftwood.raft.Family;
 import io.raftwood.redis.machine.script.LibraryArchive;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -69,11 +72,17 @@ public final class GroupReader implements AutoCloseable {
   }
 
   private void read(ApiRequest base, int family, Bytes after, Consumer<ArchivePage> sink) {
-    Optional<Bytes> place = Optional.of(after);
-    while (place.isPresent()) {
-      ArchivePage page = page(base, family, place.get());
-      sink.accept(page);
-      place = page.next();
+    Deque<ArchivePage> pages = new ArrayDeque<>(List.of(page(base, family, after)));
+    try (RequestWindow window = new RequestWindow()) {
+      while (!pages.isEmpty()) {
+        ArchivePage page = pages.remove();
+        // Each page has the cursor of the next, so only that one can be read meanwhile.
+        page.next()
+            .ifPresent(next ->
+                window.send(new Names(), PAGE_BYTES, () -> page(base, family, next), pages::add));
+        sink.accept(page);
+        window.await();
+      }
     }
   }
 

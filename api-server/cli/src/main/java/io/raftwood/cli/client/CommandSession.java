@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * The session of one command, which sends its requests and prints the results. Methods throw {@link
- * CommandFailedException}. Not thread-safe.
+ * CommandFailedException}. Only those that send are thread-safe.
  */
 public final class CommandSession {
   private static final String STALE =
@@ -31,7 +31,7 @@ public final class CommandSession {
   private final DataFailover policy;
   private final int database;
   private final Set<Object> topics = ConcurrentHashMap.newKeySet();
-  private boolean warned;
+  private volatile boolean warned;
 
   /** Connects as {@code options} specify; warnings go to {@code err}. */
   public CommandSession(
@@ -55,7 +55,7 @@ public final class CommandSession {
   /** Returns the successful response, and warns once about stale reads. */
   public ApiResponse send(ApiRequest request) {
     ApiResponse reply = client.send(request.in(database));
-    if (reply.stale() && !warned) {
+    if (reply.stale() && isFirst(STALE)) {
       warn(STALE);
       warned = true;
     }

@@ -14,9 +14,12 @@ import io.raftwood.it.TestSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -159,6 +162,32 @@ class ImportBesideClientsTest {
     users.ask("SADD text member");
     assertThat(importing(file, "--all-databases", () -> {}).ok()).contains(" 1 written, 2 kept");
     assertThat(users.ask("GET list-small")).containsExactly("text");
+  }
+
+  @Test
+  void requestsOverlapButTwoLinesForOneNameKeepTheirOrder() throws IOException {
+    String line = "{\"kind\":\"key\",\"db\":1,\"key\":\"%s\",\"value\":\"%s\"}";
+    List<String> lines = new ArrayList<>();
+    // A request has 2000 lines, so the first and the third have the name.
+    IntStream.range(0, 8000).forEach(i -> lines.add(line.formatted(i, "v")));
+    lines.set(0, line.formatted("twice", "earlier"));
+    lines.set(4000, line.formatted("twice", "later"));
+    Path file = Files.write(directory.resolve("lines"), lines);
+    try (GapProxy proxy =
+        new GapProxy(cluster.node(0).httpPort(), body -> body.contains("earlier"))) {
+      CompletableFuture<Ending> ending =
+          CompletableFuture.supplyAsync(
+              () ->
+                  new CommandsHere(cluster)
+                      .run("import " + file + " --overwrite -e " + proxy.address()),
+              Thread::startVirtualThread);
+      proxy.awaitGap(2);
+      assertThat(users.ask("EXISTS 2000 4001 6000")).containsExactly(":2");
+      assertThat(directory.resolve("lines.imported")).doesNotExist();
+      proxy.release();
+      assertThat(ending.join().ok()).contains("8000 written");
+    }
+    assertThat(users.ask("GET twice")).containsExactly("later");
   }
 
   @Test

@@ -57,33 +57,36 @@ final class RepeatingProxy implements AutoCloseable {
     return this;
   }
 
-  private void pass(HttpExchange call) throws IOException {
+  static HttpRequest toNode(int nodePort, HttpExchange call, byte[] body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + nodePort + call.getRequestURI()))
-            .method(
-                call.getRequestMethod(),
-                HttpRequest.BodyPublishers.ofByteArray(call.getRequestBody().readAllBytes()));
+            .method(call.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
     for (String header : new String[] {"Idempotency-Key", "Content-Type"}) {
       if (call.getRequestHeaders().containsKey(header)) {
         request.header(header, call.getRequestHeaders().getFirst(header));
       }
     }
+    return request.build();
+  }
+
+  private void pass(HttpExchange call) throws IOException {
+    HttpRequest request = toNode(nodePort, call, call.getRequestBody().readAllBytes());
     String path = call.getRequestURI().getPath();
     if (path.equals("/admin/import") && deferred.test(++requests)) {
       respond(call, 200, deferral);
       return;
     }
-    HttpResponse<String> response = send(request.build());
+    HttpResponse<String> response = send(client, request);
     if (path.equals("/admin/import")) {
       act();
-      response = send(request.build());
+      response = send(client, request);
       act();
     }
     response.headers().map().forEach(call.getResponseHeaders()::put);
     respond(call, response.statusCode(), response.body());
   }
 
-  private static void respond(HttpExchange call, int code, String body) throws IOException {
+  static void respond(HttpExchange call, int code, String body) throws IOException {
     call.getResponseHeaders()
         .set("X-Request-Id", call.getRequestHeaders().getFirst("X-Request-Id"));
     // The server would otherwise wait for an acknowledgement between the head and the body.
@@ -94,7 +97,7 @@ final class RepeatingProxy implements AutoCloseable {
     }
   }
 
-  private HttpResponse<String> send(HttpRequest request) {
+  static HttpResponse<String> send(HttpClient client, HttpRequest request) {
     return client
         .sendAsync(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.ISO_8859_1))
         .join();

@@ -5,6 +5,7 @@ import io.raftwood.backup.Unstored;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestWindow.Names;
 import io.raftwood.cli.client.ResponseBody;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.client.WriteOptions;
@@ -12,23 +13,23 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.client.transport.Retry;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.DatabaseItem;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.server.response.ImportResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * The requests that store items. Each has an idempotency key: otherwise a retry would bring back
  * what clients have popped since the first attempt. Methods throw {@link CommandFailedException}.
- * Not thread-safe.
+ * Thread-safe.
  */
 public final class ImportCalls {
   private static final String PATH = "/admin/import";
@@ -38,13 +39,12 @@ public final class ImportCalls {
   private final CommandSession session;
 
   private final boolean redisAlone;
-  private final Consumer<ImportItem> unstored;
 
-  /** The items of a key are adjacent, so this suffices to name it once. */
-  private Optional<Long> named = Optional.empty();
+  /** What became of the items of a call. */
+  record Outcome(ImportCounts counts, List<Item> refused) {}
 
   /** An item as it is sent, and as it was read. */
-  record Item(ImportItem read, Bytes encoded) {
+  record Item(ImportItem.OfDatabase read, Bytes encoded) {
     static Item of(int database, RecordItem item) {
       return new Item(
           ImportItem.of(database, item), new DatabaseItem(database, item.encode()).encode());
@@ -60,16 +60,28 @@ public final class ImportCalls {
     long digest() {
       return read instanceof ImportItem.TableRecord(int database, RecordItem item)
           ? Unstored.ofTable(database, item.id().table())
-          : Unstored.ofKey(((ImportItem.OfKey) read).database(), ((ImportItem.OfKey) read).name());
+          : Unstored.ofKey(read.database(), ((ImportItem.OfKey) read).name());
+    }
+
+    /** The records of a table may overlap, unless they disagree about its kind. */
+    void addTo(Names names) {
+      if (read instanceof ImportItem.TableRecord(int database, RecordItem item)) {
+        long table = hash(database, item.id().table());
+        names.share(~table, item.id().kind().number());
+        names.add(31 * table + item.id().name().hashCode());
+      } else {
+        names.add(hash(read.database(), ((ImportItem.OfKey) read).name()));
+      }
     }
   }
 
-  ImportCalls(CommandSession session, boolean redisAlone, Consumer<ImportItem> unstored) {
+  static long hash(int database, Bytes name) {
+    return (long) name.hashCode() * KvLimits.DATABASES + database;
+  }
 
+  ImportCalls(CommandSession session, boolean redisAlone) {
     this.session = session;
-
     this.redisAlone = redisAlone;
-    this.unstored = unstored;
   }
 
   /** Names the key or table of {@code item}, which the cluster has refused, to people. */
@@ -81,18 +93,18 @@ public final class ImportCalls {
   }
 
   /** Stores {@code items} by {@code rule}. */
-  ImportCounts put(ImportRule rule, List<Item> items) {
+  Outcome put(ImportRule rule, List<Item> items) {
     ImportResponse response = send(rule.parameter, items);
-    unstored(response, false, items).forEach(this::name);
-    return ImportCounts.of(response);
+    return new Outcome(ImportCounts.of(response), unstored(response, false, items));
   }
 
   /**
    * Stores {@code items} of keys that the import has begun or found absent. Only whether a count is
    * 0 has a meaning.
    */
-  ImportCounts continueKeys(boolean overwrite, List<Item> items) {
+  Outcome continueKeys(boolean overwrite, List<Item> items) {
     ImportCounts counts = ImportCounts.NONE;
+    List<Item> refused = new ArrayList<>();
     List<Item> left = items;
     for (int pauses = 0; !left.isEmpty(); pauses++) {
       if (pauses > PAUSES_MAX) {
@@ -104,15 +116,13 @@ public final class ImportCalls {
       LockSupport.parkNanos(pauses == 0 ? 0 : PAUSE.toNanos());
       ImportResponse response = send(overwrite ? "continue-overwrite" : "continue", left);
       counts = counts.plus(ImportCounts.of(response));
-      unstored(response, false, left).forEach(this::name);
+      refused.addAll(unstored(response, false, left));
       left = unstored(response, true, left);
     }
-    return counts;
+    return new Outcome(counts, refused);
   }
 
   private ImportResponse send(String rule, List<Item> items) {
-    items.forEach(
-        item -> new PinNotice(session, DatabaseItem.decode(item.encoded()).database()).give());
     ApiRequest request =
         ApiRequest.write(PATH, Target.CLUSTER, WriteOptions.randomKey())
             // A second copy of a large request would only add to the load of a slow cluster.
@@ -142,13 +152,5 @@ public final class ImportCalls {
             .map(one -> HexFormat.fromHexDigitsToLong(one.digest()))
             .collect(Collectors.toSet());
     return items.stream().filter(item -> digests.contains(item.digest())).toList();
-  }
-
-  private void name(Item item) {
-    Optional<Long> digest = Optional.of(item.digest());
-    if (!named.equals(digest)) {
-      named = digest;
-      unstored.accept(item.read());
-    }
   }
 }

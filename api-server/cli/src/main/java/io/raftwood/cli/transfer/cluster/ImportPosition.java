@@ -98,9 +98,17 @@ public final class ImportPosition {
     return state.map(kept -> kept.file().toString()).orElse("");
   }
 
-  /** Saves {@code position}, up to which everything is imported. */
-  public void reached(JSONObject position) {
-    sink.witness().filter(one -> !witnesses.contains(one)).ifPresent(witnesses::add);
+  /** Saves {@code position}, and runs {@code saved}, once all that the sink has got is stored. */
+  public void reached(JSONObject position, Runnable saved) {
+    Optional<String> witness = sink.witness();
+    sink.whenStored(() -> {
+      save(position, witness);
+      saved.run();
+    });
+  }
+
+  private void save(JSONObject position, Optional<String> witness) {
+    witness.filter(one -> !witnesses.contains(one)).ifPresent(witnesses::add);
     if (witnesses.size() > WITNESSES_MAX) {
       // Drops every second witness, so that the rest stay spread over the imported data.
       for (int i = witnesses.size() - 2; i >= 0; i -= 2) {

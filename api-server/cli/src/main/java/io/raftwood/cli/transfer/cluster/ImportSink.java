@@ -2,8 +2,11 @@ package io.raftwood.cli.transfer.cluster;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestWindow;
+import io.raftwood.cli.client.RequestWindow.Names;
 import io.raftwood.cli.command.Gaps;
 import io.raftwood.cli.transfer.cluster.ImportCalls.Item;
+import io.raftwood.cli.transfer.cluster.ImportCalls.Outcome;
 import io.raftwood.cli.transfer.item.ImportItem;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
@@ -13,14 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A buffer that sends records and tree entries to a cluster in batches. Everything added is stored
- * after {@link #flush}. Methods throw {@link io.raftwood.cli.command.CommandFailedException}. Not
- * thread-safe.
+ * A buffer that sends records and tree entries to a cluster in batches, several at once. The items
+ * of one name keep their order. Everything added is stored after {@link #flush}. Methods throw
+ * {@link io.raftwood.cli.command.CommandFailedException}. Not thread-safe.
  */
-public final class ImportSink implements ImportItem.Sink {
+public final class ImportSink implements ImportItem.Sink, AutoCloseable {
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_ITEMS = 2000;
 
@@ -30,6 +34,7 @@ public final class ImportSink implements ImportItem.Sink {
   private final CommandSession session;
   private final ImportRule rule;
   private final ImportCalls calls;
+  private final RequestWindow window = new RequestWindow();
   private final Gaps gaps = new Gaps();
   private final List<Item> items = new ArrayList<>();
   private final List<ImportItem.TreeEntry> entries = new ArrayList<>();
@@ -41,6 +46,9 @@ public final class ImportSink implements ImportItem.Sink {
   private long entryBytes;
   private ImportCounts counts = ImportCounts.NONE;
 
+  /** The items of a key are adjacent, so this suffices to name it once. */
+  private Optional<Long> named = Optional.empty();
+
   /**
    * Sends by {@code rule}.
    *
@@ -49,7 +57,7 @@ public final class ImportSink implements ImportItem.Sink {
   public ImportSink(CommandSession session, ImportRule rule, boolean redisAlone) {
     this.session = session;
     this.rule = rule;
-    this.calls = new ImportCalls(session, redisAlone, item -> unstored.accept(item));
+    this.calls = new ImportCalls(session, redisAlone);
   }
 
   /**
@@ -92,12 +100,14 @@ public final class ImportSink implements ImportItem.Sink {
 
   /** Begins an object at once, and leaves the outcome uncounted. */
   public ImportCounts firstPiece(List<ImportItem.Element> elements) {
-    return calls.put(rule, encoded(elements));
+    flush();
+    new PinNotice(session, elements.getFirst().database()).give();
+    return taken(calls.put(rule, encoded(elements)));
   }
 
-  /** Continues at once an object that the import has begun. */
+  /** Continues, in a request of its own, an object that the import has begun. */
   public void piece(List<ImportItem.Element> elements) {
-    calls.continueKeys(/* overwrite= */ false, encoded(elements));
+    send(encoded(elements), all -> calls.continueKeys(/* overwrite= */ false, all), _ -> {});
   }
 
   private static List<Item> encoded(List<ImportItem.Element> elements) {
@@ -105,7 +115,7 @@ public final class ImportSink implements ImportItem.Sink {
   }
 
   private void add(List<Item> more) {
-    long bytes = more.stream().mapToLong(item -> item.encoded().length()).sum();
+    long bytes = bytes(more);
     if (itemBytes + bytes > CALL_BYTES || items.size() + more.size() > CALL_ITEMS) {
       sendRecords();
     }
@@ -114,6 +124,14 @@ public final class ImportSink implements ImportItem.Sink {
     if (itemBytes >= CALL_BYTES) {
       sendRecords();
     }
+  }
+
+  private static long bytes(List<Item> all) {
+    long bytes = 0;
+    for (Item item : all) {
+      bytes += item.encoded().length();
+    }
+    return bytes;
   }
 
   /** Creates a tree, unless it exists. */
@@ -139,6 +157,8 @@ public final class ImportSink implements ImportItem.Sink {
 
   @Override
   public void property(ImportItem.TreeProperty property) {
+    // A pending checkpoint must not get its outcome.
+    window.await();
     property
         .gap()
         .ifPresentOrElse(
@@ -158,27 +178,91 @@ public final class ImportSink implements ImportItem.Sink {
   }
 
   public void flush() {
-    count(new LibraryImport(session).put(libraries, rule == ImportRule.REPLACE, gaps));
-    libraries.clear();
+    sendAll();
+    await();
+  }
+
+  /**
+   * Sends what has been added, and has a later call run {@code action} once that is stored. The
+   * counts and gaps are then those of exactly these items.
+   */
+  public void whenStored(Runnable action) {
+    sendAll();
+    window.then(action);
+  }
+
+  /** Takes the responses that have come. */
+  public void poll() {
+    window.poll();
+  }
+
+  /** Waits for the responses to what has been sent. */
+  public void await() {
+    window.await();
+  }
+
+  /** Lets the requests in flight end, and sends nothing more. */
+  @Override
+  public void close() {
+    window.close();
+  }
+
+  private void sendAll() {
+    if (!libraries.isEmpty()) {
+      window.await();
+      count(new LibraryImport(session).put(libraries, rule == ImportRule.REPLACE, gaps));
+      libraries.clear();
+    }
     sendRecords();
     sendEntries();
   }
 
   private void sendRecords() {
     if (!items.isEmpty()) {
-      count(
+      send(
+          List.copyOf(items),
           continues
-              ? calls.continueKeys(rule == ImportRule.REPLACE, items)
-              : calls.put(rule, items));
+              ? all -> calls.continueKeys(rule == ImportRule.REPLACE, all)
+              : all -> calls.put(rule, all),
+          this::count);
     }
     items.clear();
     itemBytes = 0;
   }
 
+  private void send(
+      List<Item> batch, Function<List<Item>, Outcome> call, Consumer<ImportCounts> counted) {
+    Names names = new Names();
+    batch.forEach(item -> item.addTo(names));
+    batch.stream()
+        .map(item -> item.read().database())
+        .distinct()
+        .forEach(database -> new PinNotice(session, database).give());
+    window.send(
+        names, bytes(batch), () -> call.apply(batch), outcome -> counted.accept(taken(outcome)));
+  }
+
+  /** Names what was refused. */
+  private ImportCounts taken(Outcome outcome) {
+    for (Item item : outcome.refused()) {
+      Optional<Long> digest = Optional.of(item.digest());
+      if (!named.equals(digest)) {
+        named = digest;
+        unstored.accept(item.read());
+      }
+    }
+    return outcome.counts();
+  }
+
   private void sendEntries() {
     if (!entries.isEmpty()) {
-      int database = entries.getFirst().database();
-      count(new TreeEntries(session, database).store(entries, rule == ImportRule.REPLACE));
+      List<ImportItem.TreeEntry> batch = List.copyOf(entries);
+      int database = batch.getFirst().database();
+      window.send(
+          new Names().add(ImportCalls.hash(database, batch.getFirst().tree())),
+          entryBytes,
+          () -> new TreeEntries(session, database).store(batch, rule == ImportRule.REPLACE),
+          this::count);
       entries.clear();
       entryBytes = 0;
     }

@@ -16,7 +16,7 @@ import java.util.List;
  * CommandFailedException}. Not thread-safe.
  */
 final class FileImport implements ImportFile.Visitor {
-  /** The checkpoint interval in places. A resumed run repeats no more, but for a whole key. */
+  /** The checkpoint interval in places. */
   private static final int STEP = 2000;
 
   private final ImportFile file;
@@ -28,6 +28,9 @@ final class FileImport implements ImportFile.Visitor {
 
   /** The number of places known to be imported. */
   private long done;
+
+  /** The places up to the latest checkpoint, which may still wait for its requests. */
+  private long marked;
 
   private long visited;
 
@@ -57,6 +60,7 @@ final class FileImport implements ImportFile.Visitor {
       position.goOn(begun, file.places() + " 1 to " + count + " are");
       selection.goOn(begun);
       done = count;
+      marked = count;
       visited = count;
       return count;
     }
@@ -95,12 +99,13 @@ final class FileImport implements ImportFile.Visitor {
   }
 
   private void stepIfDue() {
-    if (visited - done >= STEP && writer.isBetweenKeys()) {
-      sink.flush();
-      JSONObject reached = JSONObject.of(file.places(), visited, "sha256", file.digest());
+    sink.poll();
+    if (visited - marked >= STEP && writer.isBetweenKeys()) {
+      long count = visited;
+      marked = count;
+      JSONObject reached = JSONObject.of(file.places(), count, "sha256", file.digest());
       selection.keepIn(reached);
-      position.reached(reached);
-      done = visited;
+      position.reached(reached, () -> done = count);
     }
   }
 

@@ -111,6 +111,7 @@ final class ItemWriter {
     } else {
       Optional<ImportItem.Element> key = piece.stream().findFirst();
       sendPiece();
+      sink.flush();
       key.ifPresent(unfinished::forget);
     }
     unfinished.close();

@@ -161,7 +161,8 @@ public final class PartImport {
     backup.ifPresent(verified -> verified.raiseRevisions(session));
     pace.expect(input.size());
     pace.limitFromNow();
-    try (unfinished) {
+    try (unfinished;
+        sink) {
       writes.run();
     }
     pace.end();

@@ -52,8 +52,9 @@ public final class KeyComparison extends KeyDestination implements AutoCloseable
   }
 
   @Override
-  void send(Consumer<ItemSink> items) {
+  void sendAhead(Consumer<ItemSink> items, Runnable taken) {
     items.accept(ofSource);
+    taken.run();
   }
 
   @Override

@@ -37,7 +37,19 @@ public abstract sealed class KeyDestination permits KeyWrites, KeyComparison {
   void begin(List<Bytes> strings, List<Bytes> objects) {}
 
   /** Takes what {@code items} gives to the sink. */
-  abstract void send(Consumer<ItemSink> items);
+  final void send(Consumer<ItemSink> items) {
+    sendAhead(items, () -> {});
+    await();
+  }
+
+  /** Like {@link #send}, without waiting: this or a later call runs {@code taken}. */
+  abstract void sendAhead(Consumer<ItemSink> items, Runnable taken);
+
+  /** Takes the responses that have come. */
+  void poll() {}
+
+  /** Waits for all that was sent ahead. */
+  void await() {}
 
   /** Drops what was sent of the object in flight. */
   abstract void abandon(Bytes object);
@@ -66,7 +78,17 @@ public abstract sealed class KeyDestination permits KeyWrites, KeyComparison {
       }
       finish(pattern, pace);
     } catch (CommandFailedException e) {
+      awaitAfterFailure();
       throw incomplete(e);
+    }
+  }
+
+  /** The next run would remove a complete object that is still noted as in flight. */
+  private void awaitAfterFailure() {
+    try {
+      await();
+    } catch (CommandFailedException _) {
+      // The first failure is the one that is reported.
     }
   }
 

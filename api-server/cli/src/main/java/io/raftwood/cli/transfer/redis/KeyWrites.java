@@ -23,6 +23,9 @@ public final class KeyWrites extends KeyDestination {
   /** Those of the keys in flight that another client has taken over. */
   private final Set<Bytes> taken = new HashSet<>();
 
+  /** The refusals of the sink that the checkpoint has counted. */
+  private long refused;
+
   public KeyWrites(CommandSession session, RedisPosition position, boolean overwrite) {
     super(
         session,
@@ -67,18 +70,31 @@ public final class KeyWrites extends KeyDestination {
   }
 
   @Override
-  void send(Consumer<ItemSink> items) {
-    long refused = sink.counts().refused();
+  void sendAhead(Consumer<ItemSink> items, Runnable stored) {
     items.accept(guarded);
-    sink.flush();
-    position.refused(sink.counts().refused() - refused);
+    sink.whenStored(() -> {
+      position.refused(sink.counts().refused() - refused);
+      refused = sink.counts().refused();
+      stored.run();
+    });
+  }
+
+  @Override
+  void poll() {
+    sink.poll();
+  }
+
+  @Override
+  void await() {
+    sink.await();
   }
 
   @Override
   void abandon(Bytes object) {
+    await();
     if (!taken.contains(object)) {
       target.remove(position.database(), List.of(object));
     }
-    position.inFlight(List.of(), List.of());
+    position.landed(Set.of(object));
   }
 }

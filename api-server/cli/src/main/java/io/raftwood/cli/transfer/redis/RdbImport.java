@@ -16,14 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Imports an RDB file, one database after the other. Small keys go in batches, and a large one
- * alone and in pieces. The checkpoint's cursor counts the keys of the database that have been read.
- * Methods throw {@link CommandFailedException}. Not thread-safe.
+ * Imports an RDB file, one database after the other. Small keys go in batches, and a large one in
+ * pieces; the file is read on while they are in flight. The checkpoint's cursor counts the keys of
+ * the database that have been read. Methods throw {@link CommandFailedException}. Not thread-safe.
  */
 public final class RdbImport {
   private static final int BATCH_KEYS = 2000;
@@ -77,6 +78,11 @@ public final class RdbImport {
     file.forEachKey(
         position.choice().sourceOf(position.database()),
         (key, reader) -> {
+          destination.poll();
+          if (position.isInFlight(key.name())) {
+            // The file may have the name twice.
+            destination.await();
+          }
           if (++keysRead > readBefore && pattern.matches(key.name())) {
             position.scanned(Long.toString(keysRead), List.of(key.name()));
           }
@@ -86,6 +92,7 @@ public final class RdbImport {
           }
         });
     flush();
+    destination.await();
   }
 
   private void copy(RdbKey key, RdbReader reader) {
@@ -106,8 +113,10 @@ public final class RdbImport {
     destination.skipPresent();
     List<Value> values = batch.values().stream().filter(Value::isWanted).toList();
     destination.begin(names(values, Optional::isEmpty), names(values, Optional::isPresent));
-    destination.send(sink -> values.forEach(value -> value.moveTo(sink)));
-    position.written(values.stream().collect(Collectors.toMap(one -> one.key.name(), Value::end)));
+    Map<Bytes, Long> ends =
+        values.stream().collect(Collectors.toMap(one -> one.key.name(), Value::end));
+    destination.sendAhead(
+        sink -> values.forEach(value -> value.moveTo(sink)), () -> position.written(ends));
     pace.passed("importing", 0, batchKeys);
     batch.clear();
     batchKeys = 0;
@@ -146,16 +155,19 @@ public final class RdbImport {
     void read(RdbReader reader) {
       Optional<String> why = reader.readValue(this::add).or(() -> refusal);
       if (!isWanted()) {
+        if (begun) {
+          destination.sendAhead(sink -> {}, () -> position.landed(Set.of(key.name())));
+        }
         return;
       }
       if (why.isPresent()) {
         if (begun) {
           destination.abandon(key.name());
         }
-        position.leftOut(key.name(), why.get());
+        // The last responses may have left it out already.
+        why.filter(_ -> isWanted()).ifPresent(reason -> position.leftOut(key.name(), reason));
       } else if (begun) {
-        destination.send(this::moveTo);
-        position.written(Map.of(key.name(), end()));
+        destination.sendAhead(this::moveTo, () -> position.written(Map.of(key.name(), end())));
       } else if (elements.isEmpty()) {
         position.gone(key.name());
       } else {
@@ -181,6 +193,7 @@ public final class RdbImport {
     private void sendPiece() {
       if (!begun) {
         flush();
+        destination.await();
         if (!isWanted()) {
           refusal = Optional.of("the cluster has the key");
           return;
@@ -188,7 +201,7 @@ public final class RdbImport {
         destination.begin(List.of(), List.of(key.name()));
         begun = true;
       }
-      destination.send(this::moveTo);
+      destination.sendAhead(this::moveTo, () -> {});
     }
 
     void moveTo(ItemSink sink) {

@@ -53,6 +53,11 @@ public final class RedisPosition {
   private final LeftOutKeys leftOut;
   private final DatabaseChoice choice;
   private final Set<Bytes> waiting = new LinkedHashSet<>();
+
+  /** The strings and objects in flight; after a resumption, also the strings that were. */
+  private final Set<Bytes> strings = new LinkedHashSet<>();
+
+  private final Set<Bytes> objects = new LinkedHashSet<>();
   private JSONObject kept = new JSONObject();
 
   /**
@@ -89,7 +94,6 @@ public final class RedisPosition {
                 + " import, delete the file, or give another --state");
       }
       target.remove(database(), names(OBJECTS));
-      kept.remove(OBJECTS);
       Optional<String> obstacle = obstacle(what, source, target);
       session.warn(
           "raftwood: "
@@ -104,6 +108,7 @@ public final class RedisPosition {
     }
     leftOut.goOn(kept);
     waiting.addAll(names(WAITING));
+    strings.addAll(names(STRINGS));
     kept.putAll(Map.of(INTO, cluster, WHAT, what, RUN, source.runId()));
     kept.putIfAbsent(DATABASE, choice.target());
     kept.putIfAbsent(WRITES, source.writes());
@@ -165,7 +170,7 @@ public final class RedisPosition {
   void advanceTo(int next) {
     kept.put(DATABASE, next);
     kept.remove(CURSOR);
-    kept.remove(STRINGS);
+    strings.clear();
     save();
   }
 
@@ -192,21 +197,27 @@ public final class RedisPosition {
 
   /** The pending keys not sent yet: if the target has one, another client wrote it. */
   List<Bytes> unsent() {
-    Set<Bytes> sent = Set.copyOf(names(STRINGS));
-    return waiting.stream().filter(name -> !sent.contains(name)).toList();
+    return waiting.stream().filter(name -> !isInFlight(name)).toList();
   }
 
-  /** Notes on disk that exactly these keys are in flight. */
-  void inFlight(List<Bytes> strings, List<Bytes> objects) {
-    put(STRINGS, strings.stream());
-    put(OBJECTS, objects.stream());
+  boolean isInFlight(Bytes name) {
+    return strings.contains(name) || objects.contains(name);
+  }
+
+  /** Notes on disk that these keys are in flight too. */
+  void inFlight(List<Bytes> moreStrings, List<Bytes> moreObjects) {
+    strings.addAll(moreStrings);
+    objects.addAll(moreObjects);
     save();
   }
 
-  /**
-   * Notes on disk that the keys of {@code expiries} are complete unless they were left out, and
-   * that none is in flight.
-   */
+  /** Notes on disk that the cluster has no incomplete part of these keys. */
+  void landed(Set<Bytes> names) {
+    names.forEach(objects::remove);
+    save();
+  }
+
+  /** Notes on disk that the keys of {@code expiries} are complete unless they were left out. */
   void written(Map<Bytes, Long> expiries) {
     List<Map.Entry<Bytes, Long>> stored =
         expiries.entrySet().stream().filter(key -> isWaiting(key.getKey())).toList();
@@ -220,7 +231,7 @@ public final class RedisPosition {
       // Keeps the earliest and the latest witnesses.
       witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
     }
-    inFlight(List.of(), List.of());
+    landed(expiries.keySet());
   }
 
   private static long end(Map.Entry<Bytes, Long> expiry) {
@@ -253,7 +264,10 @@ public final class RedisPosition {
   }
 
   void save() {
+    strings.retainAll(waiting);
     put(WAITING, waiting.stream());
+    put(STRINGS, strings.stream());
+    put(OBJECTS, objects.stream());
     leftOut.keepIn(kept);
     state.saveDurably(kept);
   }
