@@ -69,15 +69,18 @@ class AscendingLookupsTest {
       MeteredView plain = kinds.get(round % 3).apply(WorkAccount.of(Long.MAX_VALUE));
       MeteredView merged = kinds.get(round % 3).apply(WorkAccount.of(Long.MAX_VALUE));
       // The second pass finds the rows that a transaction has kept.
-      for (int pass = 0; pass < 2; pass++) {
-        try (AscendingLookups rows = AscendingLookups.within(merged, RANGE, 0)) {
-          for (Bytes key : keys) {
-            assertThat(rows.get(key)).isEqualTo(plain.get(key));
-            assertThat(merged.account().spent()).isEqualTo(plain.account().spent());
-          }
-        }
-      }
+      assertReadAlike(keys, plain, merged);
+      assertReadAlike(keys, plain, merged);
       assertThat(open).isZero();
+    }
+  }
+
+  private static void assertReadAlike(List<Bytes> keys, MeteredView plain, MeteredView merged) {
+    try (AscendingLookups rows = AscendingLookups.within(merged, RANGE, 0)) {
+      for (Bytes key : keys) {
+        assertThat(rows.get(key)).isEqualTo(plain.get(key));
+        assertThat(merged.account().spent()).isEqualTo(plain.account().spent());
+      }
     }
   }
 
