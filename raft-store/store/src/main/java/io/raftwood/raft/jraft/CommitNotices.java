@@ -6,11 +6,15 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import io.raftwood.raft.queue.BatchDelay;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tells followers of a commit at once, by an extra heartbeat. JRaft would leave that to its next
@@ -19,14 +23,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Thread-safe; never waits.
  */
 final class CommitNotices {
+  /** Long enough for a stream of entries to bring the commit index by itself. */
+  private static final long SOON_NANOS = Duration.ofMillis(10).toNanos();
+
   private final ReplicaNode node;
   private final ReplicationClient client;
   private final Map<PeerId, Follower> followers = new ConcurrentHashMap<>();
+  private final BatchDelay.Alarm alarm;
+  private final AtomicLong wantedSoon = new AtomicLong();
   private volatile long wanted;
 
-  CommitNotices(ReplicaNode node, ReplicationClient client) {
+  CommitNotices(ReplicaNode node, ReplicationClient client, BatchDelay.Alarm alarm) {
     this.node = node;
     this.client = client;
+    this.alarm = alarm;
   }
 
   /** If this node leads, followers are to learn that {@code index} is committed. */
@@ -43,6 +53,17 @@ final class CommitNotices {
     followers.keySet().retainAll(peers);
     peers.forEach(peer -> followers.computeIfAbsent(peer, Follower::new));
     look();
+  }
+
+  /** Like {@link #announce}, a moment later, and once for all calls of that moment. */
+  void announceSoon(long index) {
+    if (index > wanted && wantedSoon.getAndAccumulate(index, Math::max) == 0) {
+      try {
+        alarm.ring(SOON_NANOS, () -> announce(wantedSoon.getAndSet(0)));
+      } catch (RejectedExecutionException _) {
+        // The node is stopping.
+      }
+    }
   }
 
   /** Notifies the followers that are due and ready; called when one has acknowledged entries. */

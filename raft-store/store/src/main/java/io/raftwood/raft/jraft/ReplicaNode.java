@@ -61,7 +61,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     links = Optional.of(new SlowLinks(this, client, runtime.slowLinks()::incrementAndGet));
     client.silentWhile(this::givesWay);
     client.stands(runtime.guard()::mayStand);
-    CommitNotices made = new CommitNotices(this, client);
+    CommitNotices made = new CommitNotices(this, client, runtime.alarm());
     client.afterEntries(made::look);
     notices = Optional.of(made);
   }
@@ -75,6 +75,9 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   public void gaveReadIndex() {
     if (notices.isPresent() && client.suspendPacing()) {
       announce(commitIndex());
+    } else {
+      // The read's own heartbeat has not told a follower that had yet to acknowledge the entry.
+      notices.ifPresent(told -> told.announceSoon(commitIndex()));
     }
   }
 

@@ -66,6 +66,24 @@ class CommitNoticesIT {
     }
   }
 
+  /** The heartbeat of a read tells nothing of an entry that the follower has yet to acknowledge. */
+  @Test
+  void aLaggingFollowerServesReadsWithoutAHeartbeat() {
+    JRaftGroupSettings slow = JRaftGroupIT.settings(Duration.ofHours(2));
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, slow)) {
+      reachLastFounder(cluster);
+      JRaftGroup leader = cluster.replica(cluster.awaitLeader());
+      for (int round = 0; round < 200; round++) {
+        var write = leader.propose(ReplicaCalls.command("key", "value"), ReplicaCalls.deadline());
+        long index = write.join().index();
+        JRaftGroup follower = cluster.replica(1 + round % 2);
+        follower.hold(ReplicaCalls.deadline(), Runnable::run).join().close();
+        assertThat(follower.status().appliedIndex()).isGreaterThanOrEqualTo(index);
+      }
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+
   /** It may start after the election, and the leader would try again only in an hour. */
   private static void reachLastFounder(InProcessCluster cluster) {
     ReplicaNode first = cluster.replica(0).node();
