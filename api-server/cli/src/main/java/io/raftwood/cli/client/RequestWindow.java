@@ -132,6 +132,10 @@ public final class RequestWindow implements AutoCloseable {
       steps.forEach(this::discard);
       steps.clear();
       throw e;
+    } catch (Error e) {
+      // Thrown again by close(), it would be hidden by an exception about suppressing itself.
+      steps.clear();
+      throw e;
     }
   }
 

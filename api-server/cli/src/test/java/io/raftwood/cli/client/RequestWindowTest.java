@@ -63,6 +63,23 @@ class RequestWindowTest {
   }
 
   @Test
+  void anErrorIsThrownOnce() {
+    Error error = new OutOfMemoryError("in a request");
+    new Call("failing", new Names())
+        .end.complete(() -> {
+          throw error;
+        });
+
+    assertThatThrownBy(
+            () -> {
+              try (window) {
+                window.await();
+              }
+            })
+        .isSameAs(error);
+  }
+
+  @Test
   void nothingIsAcknowledgedAfterAFailure() {
     CommandFailedException failure = new CommandFailedException(ExitCode.UNKNOWN, "lost");
     Call first = new Call("first", new Names());
