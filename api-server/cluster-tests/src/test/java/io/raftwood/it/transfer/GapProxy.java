@@ -26,11 +26,12 @@ final class GapProxy implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final int nodePort;
   private final Predicate<String> held;
-  private final CompletableFuture<Void> holding = new CompletableFuture<>();
+  private final CompletableFuture<String> holding = new CompletableFuture<>();
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private final AtomicInteger answered = new AtomicInteger();
+  private volatile boolean overtaken;
 
-  /** Holds the first request whose body, as ISO 8859-1, is {@code held}. */
+  /** Holds the first request whose body, as ISO 8859-1, is {@code held}, and its retries. */
   GapProxy(int nodePort, Predicate<String> held) throws IOException {
     this.nodePort = nodePort;
     this.held = held;
@@ -43,12 +44,12 @@ final class GapProxy implements AutoCloseable {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** Waits until the gap is there, and {@code count} requests with items have been answered. */
+  /** Waits until {@code count} requests with items have succeeded, one behind the held one. */
   void awaitGap(int count) {
     Await.until(
         "requests beside the held one",
         Duration.ofMinutes(1),
-        () -> holding.isDone() && answered.get() >= count);
+        () -> overtaken && answered.get() >= count);
   }
 
   /** Lets the held request pass. Otherwise it is lost. */
@@ -59,12 +60,12 @@ final class GapProxy implements AutoCloseable {
   private void pass(HttpExchange call) throws IOException {
     byte[] body = call.getRequestBody().readAllBytes();
     boolean items = PATHS.contains(call.getRequestURI().getPath());
-    boolean lost =
-        items
-            && held.test(new String(body, StandardCharsets.ISO_8859_1))
-            && holding.complete(null)
-            && !released.join();
-    if (lost) {
+    String text = new String(body, StandardCharsets.ISO_8859_1);
+    if (items && held.test(text)) {
+      holding.complete(text);
+    }
+    boolean behind = holding.isDone();
+    if (items && text.equals(holding.getNow(null)) && !released.join()) {
       call.close();
       return;
     }
@@ -72,7 +73,12 @@ final class GapProxy implements AutoCloseable {
     HttpResponse<String> response = RepeatingProxy.send(client, request);
     response.headers().map().forEach(call.getResponseHeaders()::put);
     RepeatingProxy.respond(call, response.statusCode(), response.body());
-    answered.addAndGet(items ? 1 : 0);
+    if (items && response.statusCode() == 200) {
+      answered.incrementAndGet();
+      if (behind) {
+        overtaken = true;
+      }
+    }
   }
 
   @Override

@@ -32,6 +32,9 @@ class InterruptedTransferIT {
   /** The number of the request that is lost. There is a checkpoint by then. */
   private static final int LOST = 5;
 
+  /** Its slot is one of the last. The requests of one key wait for each other, and leave no gap. */
+  private static final String LIST = "queue91";
+
   @TempDir Path directory;
 
   @Test
@@ -83,7 +86,7 @@ class InterruptedTransferIT {
             .mapToObj(i -> element.formatted("hash", "h" + i / 7, "\"element\":\"f" + i + "\"", i));
     Stream<String> list =
         IntStream.range(0, 12_000)
-            .mapToObj(i -> element.formatted("list", "queue", "\"index\":" + i, i));
+            .mapToObj(i -> element.formatted("list", LIST, "\"index\":" + i, i));
     return Files.write(
         file("lines"), Stream.concat(hashes, list).toList(), StandardOpenOption.APPEND);
   }
