@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * out of memory, also not when it catches up or replays its logs, and each request succeeds alone.
  * {@code -Draftwood.it.heavy-groups=1,8,64} chooses the numbers of groups.
  */
+@Tag("release")
 class HeavyGroupsIT {
   private static final int NODES = 3;
   private static final Duration BACKLOG_LIMIT = Duration.ofMinutes(9);
