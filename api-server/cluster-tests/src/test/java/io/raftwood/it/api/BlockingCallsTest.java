@@ -111,6 +111,8 @@ class BlockingCallsTest {
     assertThat(survivor.reply()).isEqualTo(request("s", "4"));
 
     cluster.start(leader);
+    // Leadership must not move back during a later test, which counts the leader's entries.
+    cluster.awaitSettled();
     cluster.awaitEqualReplicas();
     assertThat(producer.ask("EXISTS", "q", "s")).isEqualTo(":0\r\n");
   }
