@@ -5,16 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
+import io.raftwood.bench.torture.machine.FakeClocks;
 import io.raftwood.it.Await;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.ProcessCluster;
 import io.raftwood.it.RunningClients;
 import io.raftwood.it.TestSettings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -40,20 +38,16 @@ class ExpiryIT {
   /** So that all kills fall into the time in which records expire. */
   private static final Duration BETWEEN_KILLS = Duration.ofSeconds(12);
 
-  private static final List<Path> LIBRARIES =
-      List.of(
-          Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"),
-          Path.of("/usr/lib/aarch64-linux-gnu/faketime/libfaketimeMT.so.1"));
-
   @TempDir Path directory;
 
   @Test
   void noRecordExpiresEarlyOrLateOrComesBackUnderAWrongClock() throws Exception {
     long seed = TestSettings.seed(NAME);
     int count = TestSettings.number("expiring", 5_000);
-    Optional<Path> library = LIBRARIES.stream().filter(Files::exists).findFirst();
-    assumeTrue(library.isPresent(), "needs libfaketime");
-    ClusterSpec spec = ClusterSpec.threeNodes().withEnvironment(0, anHourAhead(library.get()));
+    Optional<FakeClocks> clocks = FakeClocks.find();
+    assumeTrue(clocks.isPresent(), "needs libfaketime");
+    ClusterSpec spec =
+        ClusterSpec.threeNodes().withEnvironment(0, clocks.get().aheadBy(Duration.ofHours(1)));
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
       ExpiringRecords records =
           new ExpiringRecords(cluster, count, TTL_SECONDS_MIN, TTL_SECONDS_MAX);
@@ -66,15 +60,6 @@ class ExpiryIT {
       assertThat(keysLeft(cluster)).as("what was purged is gone from the rows").isEqualTo(1);
       TestSettings.say(NAME, count + " records expired, none early, late or back");
     }
-  }
-
-  /** Monotonic time stays as it is, so that only the wall clock is wrong. */
-  private static Map<String, String> anHourAhead(Path library) {
-    return Map.of(
-        "LD_PRELOAD", library.toString(),
-        "FAKETIME", "+3600s",
-        "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-        "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
   private static void changeLeaders(

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,34 +37,38 @@ public final class FakeClocks {
 
   /** The environment of a process whose wall clock can be set in {@code file}. */
   public Map<String, String> ofWall(Path file) {
-    return Map.of(
-        "LD_PRELOAD", library.toString(),
-        "FAKETIME_TIMESTAMP_FILE", file.toString(),
-        "FAKETIME_CACHE_DURATION", "1",
-        "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-        "FAKETIME_FORCE_MONOTONIC_FIX", "0");
+    return wall(Map.of("FAKETIME_TIMESTAMP_FILE", file.toString(), "FAKETIME_CACHE_DURATION", "1"));
   }
 
   /** The environment of a process whose wall clock begins at {@code start}. */
   public Map<String, String> startingAt(Instant start) {
-    return Map.of(
-        "LD_PRELOAD", library.toString(),
-        "FAKETIME", "@" + start.getEpochSecond(),
-        "FAKETIME_FMT", "%s",
-        "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-        "FAKETIME_FORCE_MONOTONIC_FIX", "0");
+    return wall(Map.of("FAKETIME", "@" + start.getEpochSecond(), "FAKETIME_FMT", "%s"));
+  }
+
+  /** The environment of a process whose wall clock is {@code lead} ahead. */
+  public Map<String, String> aheadBy(Duration lead) {
+    return wall(Map.of("FAKETIME", "+" + lead.toSeconds() + "s"));
   }
 
   /** The environment of a process whose clocks all run at {@code rate}; 1 is the true rate. */
   public Map<String, String> atRate(double rate) {
-    return Map.of(
-        "LD_PRELOAD",
-        library.toString(),
-        "FAKETIME",
-        "+0 x" + rate,
-        // Otherwise the real clock has to reach a fake deadline, and no timed wait of a JVM ends.
-        "FAKETIME_FORCE_MONOTONIC_FIX",
-        "1");
+    // Without the fix the real clock has to reach a fake deadline, and no timed wait of a JVM ends.
+    return preloaded(Map.of("FAKETIME", "+0 x" + rate, "FAKETIME_FORCE_MONOTONIC_FIX", "1"));
+  }
+
+  private Map<String, String> wall(Map<String, String> clock) {
+    Map<String, String> environment = preloaded(clock);
+    environment.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+    environment.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+    return environment;
+  }
+
+  private Map<String, String> preloaded(Map<String, String> clock) {
+    Map<String, String> environment = new HashMap<>(clock);
+    environment.put("LD_PRELOAD", library.toString());
+    // A JVM ignores its class data if the jars seem to have other modification times.
+    environment.put("NO_FAKE_STAT", "1");
+    return environment;
   }
 
   /** Offsets a wall clock by {@code seconds}. */
