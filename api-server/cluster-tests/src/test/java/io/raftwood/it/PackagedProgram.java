@@ -160,6 +160,9 @@ public final class PackagedProgram {
       options.addAll(
           List.of(
               "-XX:SharedArchiveFile=" + classData,
+              // Moving it to a random address would take a tenth of a second at each start.
+              "-XX:+UnlockDiagnosticVMOptions",
+              "-XX:ArchiveRelocationMode=0",
               "-Xlog:cds=off,cds+dynamic=off,class+path=off,aot=off"));
     }
     options.addAll(List.of("-cp", jars()));

@@ -6,14 +6,13 @@ package io.raftwood.it;
  *
  * <ul>
  *   <li>All tests: {@code seed}; {@code patience}, how many times as long to wait for anything;
- *       {@code lib} with the jars to run; {@code jvm-options} of the servers.
+ *       {@code lib} with the jars to run; {@code jvm-options} of the servers; {@code all-cases}.
  *   <li>Workloads: {@code operations}, package {@code records}, {@code seconds} of further faults,
  *       {@code optimized} servers, {@code request-rounds}.
  *   <li>Faults: {@code torture-seed}, {@code torture-seconds}, {@code rounds} of crashes, {@code
  *       restart-records}, {@code cache-schedules}, {@code expiring} records, {@code
  *       expiry-seconds}, {@code expiry-ttl}, {@code compare-seconds}, {@code unread-seconds} of a
- *       watcher, {@code leader-kills}, {@code leader-silences}, {@code lasting-all}, {@code
- *       lasting-groups}.
+ *       watcher, {@code leader-kills}, {@code leader-silences}, {@code lasting-groups}.
  *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
  *       backup-records}, {@code backup-nodes}, {@code backup-entries}, {@code hustdb-records},
  *       {@code console-elements}, {@code group-mib}, {@code group-value-kib}, {@code top-keys},
@@ -44,6 +43,16 @@ public final class TestSettings {
   /** A text. */
   public static String text(String name, String fallback) {
     return System.getProperty(PREFIX + name, fallback);
+  }
+
+  /** True in each part of {@code .ci/release}. CI has time for some cases only. */
+  public static boolean allCases() {
+    return Boolean.getBoolean(PREFIX + "all-cases");
+  }
+
+  /** The first if {@link #allCases} are to run. */
+  public static <T> T cases(T all, T inCi) {
+    return allCases() ? all : inCi;
   }
 
   /** The seed of all choices of {@code test}; printed, so that a failure can be repeated. */

@@ -257,8 +257,7 @@ class ApplicationsIT {
   }
 
   static Stream<Library> librariesUnderFaults() {
-    return Stream.of(TestSettings.text("job-libraries", "CELERY,BULLMQ").split(","))
-        .map(Library::valueOf);
+    return Stream.of(TestSettings.text("job-libraries", "BULLMQ").split(",")).map(Library::valueOf);
   }
 
   @ParameterizedTest

@@ -30,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +62,9 @@ class ClientFailoverIT {
     CUT_OFF,
     STOPPED
   }
+
+  private static final List<Fault> FAULTS =
+      TestSettings.cases(List.of(Fault.values()), List.of(Fault.KILLED, Fault.STOPPED));
 
   private final List<Integer> redisPorts = FreePorts.take(NODES);
   private final List<Integer> sentinelPorts = FreePorts.take(NODES);
@@ -108,7 +110,7 @@ class ClientFailoverIT {
         awaitMaster(cluster, sentinel);
         start.of(lasting);
       }
-      for (Fault fault : Fault.values()) {
+      for (Fault fault : FAULTS) {
         int node = awaitMaster(cluster, sentinel);
         assertCheckPasses(clusterPorts.get((node + 1) % NODES));
         // New clients meet each fault in the worst case: their node is also the first they ask.
@@ -126,7 +128,7 @@ class ClientFailoverIT {
       }
     } finally {
       say("seconds until a client works again (errors)");
-      say(name("") + Stream.of(Fault.values()).map(f -> cell(f)).collect(Collectors.joining()));
+      say(name("") + FAULTS.stream().map(f -> cell(f)).collect(Collectors.joining()));
       table.forEach((client, row) -> say(name(client) + row));
     }
   }

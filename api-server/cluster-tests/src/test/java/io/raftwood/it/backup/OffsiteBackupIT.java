@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scheduled backups by the manual's recipe, to an S3 server that is killed during one of them. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("release")
 class OffsiteBackupIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String MARK = ".sha256";

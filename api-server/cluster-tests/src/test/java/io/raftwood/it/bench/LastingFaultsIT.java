@@ -11,16 +11,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code torture --lasting}: in CI a leader whose syncs hang, before a release every fault. */
+/** {@code torture --lasting} with every fault. */
+@Tag("release")
 class LastingFaultsIT {
   private static final int MINUTES = 35;
-  private static final LastingFault IN_CI =
-      new LastingFault(FaultKind.HUNG_SYNC, LastingFault.Target.LEADER);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -28,13 +28,10 @@ class LastingFaultsIT {
   @Test
   @Timeout(value = MINUTES + 2, unit = TimeUnit.MINUTES)
   void aSoundMajorityServes() throws Exception {
-    boolean all = Boolean.parseBoolean(TestSettings.text("lasting-all", "false"));
     String options =
-        "--lasting --seed %s --groups %d%s"
+        "--lasting --seed %s --groups %d"
             .formatted(
-                TestSettings.text("torture-seed", "1"),
-                TestSettings.number("lasting-groups", 1),
-                all ? "" : " --fault hung-sync --target leader");
+                TestSettings.text("torture-seed", "1"), TestSettings.number("lasting-groups", 1));
 
     TortureProcess.Ending ending =
         TortureProcess.run(directory, Duration.ofMinutes(MINUTES), options.split(" "));
@@ -45,9 +42,7 @@ class LastingFaultsIT {
         ending.text().contains("SKIPPED fault "), "a fault could not be injected");
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     List<LastingFault> held =
-        all
-            ? Arrays.stream(FaultKind.values()).map(LastingFault::of).flatMap(List::stream).toList()
-            : List.of(IN_CI);
+        Arrays.stream(FaultKind.values()).map(LastingFault::of).flatMap(List::stream).toList();
     held.forEach(fault -> assertThat(ending.text()).contains("PASSED service: " + fault));
   }
 }

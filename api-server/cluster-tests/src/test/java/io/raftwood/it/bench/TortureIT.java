@@ -59,7 +59,7 @@ class TortureIT {
   }
 
   private TortureProcess.Ending run(Path report) throws Exception {
-    int seconds = TestSettings.number("torture-seconds", 40);
+    int seconds = TestSettings.number("torture-seconds", TestSettings.cases(40, 25));
     TestSettings.say(NAME, "-Draftwood.it.torture-seed=" + SEED + ", report in " + report);
     TortureProcess.Ending ending =
         TortureProcess.run(
@@ -93,8 +93,8 @@ class TortureIT {
    */
   @Test
   void recordsTornByPowerCutsLoseNoWrite() throws Exception {
-    TortureProcess.Ending ending =
-        TortureProcess.run(directory, "--seed 7 --power-cuts 2 --writes 1000".split(" "));
+    String options = "--seed 7 --writes 1000 --power-cuts " + TestSettings.cases(2, 1);
+    TortureProcess.Ending ending = TortureProcess.run(directory, options.split(" "));
     TestSettings.say(NAME, ending.text());
     Assumptions.assumeFalse(ending.text().contains(NO_CUTS), "no loop mounts here");
     assertThat(ending.exitCode()).as(ending.text()).isZero();
@@ -186,6 +186,7 @@ class TortureIT {
    * transaction, script, queue or channel goes wrong.
    */
   @Test
+  @Tag("release")
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
         ("--workload watch,locks,txn,scripts,queues,pubsub,groups,tracking,pipelines"
@@ -305,6 +306,7 @@ class TortureIT {
   }
 
   @Test
+  @Tag("release")
   void aDisturbedSplitFinishesAndLeavesNothingBehind() throws Exception {
     String[] options =
         "--seed 3 --workload census,backup,register,redis,watch,caches --fault split --every-fault --duration 3"

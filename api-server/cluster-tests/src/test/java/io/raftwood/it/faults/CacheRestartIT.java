@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every order, under write load. Whatever happens, writes succeed again and replicas are equal; and
  * while a majority remembers, nothing acknowledged is lost. And nothing of it all is on disk.
  *
- * <p>{@code raftwood.it.cache-schedules} schedules (4), each chosen by the seed and its number.
+ * <p>{@code raftwood.it.cache-schedules} schedules, each chosen by the seed and its number.
  */
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
 class CacheRestartIT {
@@ -44,7 +44,7 @@ class CacheRestartIT {
   @Test
   void theCacheNeitherWedgesNorDivergesNorLosesWhatAMajorityRemembers() throws Exception {
     long seed = TestSettings.seed(NAME);
-    int schedules = TestSettings.number("cache-schedules", 4);
+    int schedules = TestSettings.number("cache-schedules", TestSettings.cases(KINDS, 2));
     try (CacheFiles memory = CacheFiles.create(directory);
         ProcessCluster cluster =
             ProcessCluster.start(memory.in(ClusterSpec.threeNodes()), directory)) {

@@ -12,6 +12,7 @@ import io.raftwood.it.CommandsHere;
 import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
 import io.raftwood.it.Splits;
+import io.raftwood.it.TestSettings;
 import io.raftwood.level.FeatureLevel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,8 +31,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +108,10 @@ class FormerDataIT {
         new Fixture("a86e8e2e", Instant.parse("2027-01-02T03:10:58Z"), 7),
         new Fixture("428c4672", Instant.parse("2027-01-04T04:04:10Z"), 8),
         new Fixture("f0170776", Instant.parse("2027-01-05T19:12:58Z"), 9));
+  }
+
+  static List<Fixture> imported() {
+    return TestSettings.cases(fixtures(), List.of(fixtures().getLast()));
   }
 
   /** The first two fixtures cannot show a replay, so their builds have a second directory. */
@@ -336,7 +339,7 @@ class FormerDataIT {
   }
 
   @ParameterizedTest
-  @MethodSource("fixtures")
+  @MethodSource("imported")
   void anExport(Fixture fixture) throws Exception {
     String commit = fixture.commit();
     Path export = copy(commit + "/export.jsonl");
@@ -351,19 +354,9 @@ class FormerDataIT {
     }
   }
 
-  @Test
-  void theLastReleasesBackupByDatabase() throws Exception {
-    importByDatabase(fixtures().getLast());
-  }
-
   @ParameterizedTest
-  @MethodSource("fixtures")
-  @Tag("release")
+  @MethodSource("imported")
   void aBackupByDatabase(Fixture fixture) throws Exception {
-    importByDatabase(fixture);
-  }
-
-  private void importByDatabase(Fixture fixture) throws Exception {
     String importing = "import " + copy(fixture.commit() + "/cluster.backup");
     List<String> all = lines(fixture.commit(), AS_IMPORTED);
     Map<Integer, List<String>> keys =

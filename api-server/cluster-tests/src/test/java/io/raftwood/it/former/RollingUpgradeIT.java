@@ -82,8 +82,10 @@ class RollingUpgradeIT {
       startClients(cluster, running);
       awaitWhole(cluster, running);
       roll(cluster, running, present, true);
-      roll(cluster, running, former, Boolean.getBoolean("raftwood.it.rollback-snapshots"));
-      roll(cluster, running, present, false);
+      if (TestSettings.allCases()) {
+        roll(cluster, running, former, true);
+        roll(cluster, running, present, false);
+      }
       retriedRequests.retryAcross(() -> raiseLevel(cluster));
       awaitWhole(cluster, running);
       running.stop(LIMIT);

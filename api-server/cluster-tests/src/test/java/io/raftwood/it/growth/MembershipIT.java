@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes become five and three again while clients read and write, and the node that carries
  * the changes out is killed in the middle of each.
  */
+@Tag("release")
 class MembershipIT {
   private static final String NAME = "membership";
   private static final int CLIENTS = 4;

@@ -90,7 +90,8 @@ class LargeImportIT {
     for (int i = 0; i < size; i++) {
       target.ask("RPUSH", "list", element);
     }
-    for (String source : List.of("backup save", "export", "export --format rdb")) {
+    List<String> sources = List.of("export --format rdb", "backup save", "export");
+    for (String source : TestSettings.cases(sources, sources.subList(0, 1))) {
       Path file = directory.resolve(source.replace(" ", ""));
       new CommandsHere(cluster).run(source + " " + file).ok();
       target.ask("FLUSHDB");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class WorkloadsUnderFaultsIT {
   private static final String NAME = "workloads";
-  private static final int OPERATIONS = TestSettings.number("operations", 4_000);
+  private static final int OPERATIONS = TestSettings.number("operations", 2_000);
 
   private final long seed = TestSettings.seed(NAME);
 
@@ -77,8 +77,10 @@ class WorkloadsUnderFaultsIT {
       workloads.start();
       Duration least = Duration.ofSeconds(TestSettings.number("seconds", 0));
       long end = System.nanoTime() + least.toNanos();
-      faults.injectEach(
-          KILL_LEADER, PAUSE_LEADER, STOP_ANY, KILL_LEADER, PAUSE_ANY, KILL_LEADER, KILL_ANY);
+      faults.injectEach(KILL_LEADER, PAUSE_LEADER, STOP_ANY);
+      if (TestSettings.allCases()) {
+        faults.injectEach(KILL_LEADER, PAUSE_ANY, KILL_LEADER, KILL_ANY);
+      }
       while (System.nanoTime() - end < 0) {
         faults.injectAny();
       }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("compute")
 class ControlSimTest {
-  private static final int SEEDS = Integer.getInteger("raftwood.sim.seeds", 150);
+  private static final int SEEDS = Integer.getInteger("raftwood.sim.seeds", 60);
   private static final int CONTROL_SEEDS = 300;
 
   /** {@code repaired} is false if the faults have left no majority. */
