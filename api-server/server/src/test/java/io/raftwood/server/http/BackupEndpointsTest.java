@@ -15,8 +15,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupEndpointsTest {
   private static final byte[] NOTHING = {'\n'};
@@ -57,6 +60,19 @@ class BackupEndpointsTest {
     RawClient.Response response = server.ask("POST", target, body);
     assertThat(response.status()).as(target).isEqualTo(status);
     assertThat(response.header("Error")).as(target).isEqualTo(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x y z, ''", "text set, text set", "x set y, set", "set set x, set set", "x, ''"})
+  void theNamesThatArePresentAreListed(String asked, String present) throws IOException {
+    server.redis.call("set", "text", "v");
+    server.redis.call("sadd", "set", "m");
+    Bytes names = ArchivePage.encodeItems(Stream.of(asked.split(" ")).map(Bytes::utf8).toList());
+
+    byte[] found = server.ask("POST", "/admin/import/present", names.toArray()).body();
+
+    assertThat(ArchivePage.decodeItems(Bytes.wrap(found)).stream().map(Bytes::toUtf8))
+        .containsExactlyElementsOf(present.isEmpty() ? List.of() : List.of(present.split(" ")));
   }
 
   @Test

@@ -26,6 +26,7 @@ import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.slot.SlotRule;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,27 +64,51 @@ public final class ImportKeysHandler {
   /** The names that belong to one group, and that group's reply. */
   private record Part(List<Bytes> names, RedisReply reply) {}
 
+  /** What is asked of the group that has all these names. */
+  private interface Question {
+    CompletableFuture<RedisReply> ask(List<Bytes> names, RequestOptions options);
+  }
+
   private void present(ApiExchange call) {
     int database = database(call);
     if (AdminParameters.flag(call, "lists")) {
       // The command line of release 1.3 asks this when it merges an export.
       askEach(
           call,
-          name -> InDatabase.of(database, new RedisRead.Inspect(name, RedisRead.Trait.TYPE)),
+          each(name -> InDatabase.of(database, new RedisRead.Inspect(name, RedisRead.Trait.TYPE))),
           (name, type) -> Optional.of(name).filter(found -> type.equals(LIST)));
     } else {
-      askEach(
-          call,
-          name -> InDatabase.of(database, new RedisRead.Exists(List.of(name))),
-          (name, count) -> positive(count).map(found -> name));
+      askEach(call, existence(database), (name, count) -> positive(count).map(found -> name));
     }
+  }
+
+  /** An import mostly finds all of its names absent, or all present, which one count shows. */
+  private Question existence(int database) {
+    Function<List<Bytes>, RedisCommand> count =
+        names -> InDatabase.of(database, new RedisRead.Exists(names));
+    return (names, options) ->
+        execute(count.apply(names), options)
+            .thenCompose(reply ->
+                reply instanceof RedisReply.Number(long found) && found % names.size() == 0
+                    ? CompletableFuture.completedFuture(
+                        new RedisReply.Array(Collections.nCopies(names.size(), reply)))
+                    : each(name -> count.apply(List.of(name))).ask(names, options));
+  }
+
+  private Question each(Function<Bytes, RedisCommand> read) {
+    return (names, options) ->
+        execute(new RedisTransaction(Map.of(), names.stream().map(read).toList()), options);
+  }
+
+  private CompletableFuture<RedisReply> execute(RedisCommand command, RequestOptions options) {
+    return store.execute(command, options).thenApply(done -> done.value());
   }
 
   private void sizes(ApiExchange call) {
     int database = database(call);
     askEach(
         call,
-        name -> usage(database, name),
+        each(name -> usage(database, name)),
         (name, size) ->
             positive(size).map(bytes -> new ByteWriter().u64(bytes).raw(name).toBytes()));
   }
@@ -106,16 +131,10 @@ public final class ImportKeysHandler {
         : (int) AdminParameters.number(call, "db", KvLimits.DATABASES - 1);
   }
 
-  /** Responds with the {@code item}, if any, for each name and the reply to its {@code read}. */
+  /** Responds with the {@code item}, if any, for each name and its reply to {@code question}. */
   private void askEach(
-      ApiExchange call,
-      Function<Bytes, RedisCommand> read,
-      BiFunction<Bytes, RedisReply, Optional<Bytes>> item) {
-    reply(
-        call,
-        Optional.empty(),
-        names -> new RedisTransaction(Map.of(), names.stream().map(read).toList()),
-        parts -> found(parts, item));
+      ApiExchange call, Question question, BiFunction<Bytes, RedisReply, Optional<Bytes>> item) {
+    reply(call, Optional.empty(), question, parts -> found(parts, item));
   }
 
   private static Reply found(
@@ -138,14 +157,14 @@ public final class ImportKeysHandler {
     reply(
         call,
         IdempotencyKey.given(call).map(key -> key.ofPart(name -> name).encode()),
-        names -> InDatabase.of(database, new RedisWrite.Delete(names)),
+        (names, options) -> execute(InDatabase.of(database, new RedisWrite.Delete(names)), options),
         parts -> Reply.of(Outcome.OK));
   }
 
   private void reply(
       ApiExchange call,
       Optional<Bytes> idempotencyKey,
-      Function<List<Bytes>, RedisCommand> command,
+      Question question,
       Function<List<Part>, Reply> reply) {
     int database = database(call);
     List<Bytes> names = names(call.body());
@@ -162,15 +181,12 @@ public final class ImportKeysHandler {
         reads,
         () ->
             groups
-                .replanning(options, planned -> inGroups(database, names, command, planned))
+                .replanning(options, planned -> inGroups(database, names, question, planned))
                 .thenApply(checked));
   }
 
   private CompletableFuture<List<Part>> inGroups(
-      int database,
-      List<Bytes> names,
-      Function<List<Bytes>, RedisCommand> command,
-      RequestOptions options) {
+      int database, List<Bytes> names, Question question, RequestOptions options) {
     List<KvGroups.Group> all = groups.groups();
     if (all.isEmpty()) {
       return CompletableFuture.failedFuture(
@@ -182,10 +198,7 @@ public final class ImportKeysHandler {
       List<Bytes> own =
           names.stream().filter(name -> group.slots().contains(rule.slotOf(name))).toList();
       if (!own.isEmpty()) {
-        parts.add(
-            store
-                .execute(command.apply(own), options)
-                .thenApply(done -> new Part(own, done.value())));
+        parts.add(question.ask(own, options).thenApply(reply -> new Part(own, reply)));
       }
     }
     return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
