@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A few keys are overwritten steadily, with more bytes than the disk has: history gives way. */
+@Tag("release")
 class HistorySpaceIT {
   private static final int DISK_MIB = 192;
   private static final int WRITTEN_MIB = TestSettings.number("history-mib", DISK_MIB);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * At the positions of backups that were taken under writes and faults, history gives their bytes.
  */
+@Tag("release")
 public class PointInTimeIT {
   private static final int BACKUPS = TestSettings.number("history-backups", 4);
   private static final int PHASES = 4;
@@ -61,7 +62,6 @@ public class PointInTimeIT {
   }
 
   @Test
-  @Tag("release")
   void aReplayCrossesTheRaiseOfTheFeatureLevel() throws Exception {
     Optional<List<String>> former = FormerBuild.previous().javaOptions(directory);
     assumeTrue(former.isPresent(), "needs a full clone");

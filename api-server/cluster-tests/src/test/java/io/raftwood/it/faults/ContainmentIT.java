@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An exception that is planted in a data machine, on three processes. */
+@Tag("release")
 class ContainmentIT {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String GROUP = "data-0";

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node has grown to three. The first one loses its disk, and has only itself as a seed. */
+@Tag("release")
 class SecondClusterIT {
   private static final Duration LIMIT = Duration.ofSeconds(120);
   private static final int EXIT_REFUSED = 4;

@@ -13,10 +13,12 @@ import io.raftwood.it.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node dies, and its Raft address goes to a cluster of one node, which has the same name. */
+@Tag("release")
 class StrangerIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final ClusterSpec SPEC =

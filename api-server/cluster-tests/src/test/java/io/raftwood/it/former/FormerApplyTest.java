@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Checkout;
+import io.raftwood.it.TestSettings;
 import io.raftwood.level.FeatureLevel;
 import java.util.Iterator;
 import java.util.List;
@@ -20,12 +21,16 @@ class FormerApplyTest {
     return IntStream.rangeClosed(FeatureLevel.RELEASE_1_0, FeatureLevel.OLDEST_SERVED);
   }
 
+  static IntStream replayedLevels() {
+    return TestSettings.cases(releasedLevels(), IntStream.of(FeatureLevel.OLDEST_SERVED));
+  }
+
   private static Recording recording(int level) {
     return new Recording(Checkout.path("api-server/test/former/outcomes"), level);
   }
 
   @ParameterizedTest
-  @MethodSource("releasedLevels")
+  @MethodSource("replayedLevels")
   @Tag("compute")
   void resultsRefusalsPricesAndRowsAreThoseOfTheRelease(int level) throws Exception {
     List<Bytes> log = recording(level).log();

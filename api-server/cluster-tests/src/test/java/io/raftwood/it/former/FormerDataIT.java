@@ -100,7 +100,7 @@ class FormerDataIT {
     }
   }
 
-  static List<Fixture> fixtures() {
+  private static List<Fixture> fixtures() {
     return List.of(
         new Fixture("5ab5262", Instant.parse("2026-12-22T05:36:00Z"), 1),
         new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), 5),
@@ -110,7 +110,7 @@ class FormerDataIT {
         new Fixture("f0170776", Instant.parse("2027-01-05T19:12:58Z"), 9));
   }
 
-  static List<Fixture> imported() {
+  static List<Fixture> files() {
     return TestSettings.cases(fixtures(), List.of(fixtures().getLast()));
   }
 
@@ -312,7 +312,7 @@ class FormerDataIT {
   }
 
   @ParameterizedTest
-  @MethodSource("fixtures")
+  @MethodSource("files")
   void aBackup(Fixture fixture) throws Exception {
     String commit = fixture.commit();
     Path backup = copy(commit + "/cluster.backup");
@@ -339,7 +339,7 @@ class FormerDataIT {
   }
 
   @ParameterizedTest
-  @MethodSource("imported")
+  @MethodSource("files")
   void anExport(Fixture fixture) throws Exception {
     String commit = fixture.commit();
     Path export = copy(commit + "/export.jsonl");
@@ -355,7 +355,7 @@ class FormerDataIT {
   }
 
   @ParameterizedTest
-  @MethodSource("imported")
+  @MethodSource("files")
   void aBackupByDatabase(Fixture fixture) throws Exception {
     String importing = "import " + copy(fixture.commit() + "/cluster.backup");
     List<String> all = lines(fixture.commit(), AS_IMPORTED);

@@ -38,7 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Draftwood.it.limits=all} tries all; any other value is a pattern for their names.
  */
 class LimitsIT {
-  private static final String QUICK = "http value|redis bytes of MGET|multi replies about the node";
+  private static final String QUICK =
+      TestSettings.cases(
+          "http value|redis bytes of MGET|multi replies about the node", "http value");
   private static final String GROUP = "data-0";
   private static final int CONNECTIONS = TestSettings.number("limits-connections", 16);
   private static final int SLOW_SCRIPTS = 12;

@@ -44,6 +44,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ import org.slf4j.LoggerFactory;
  * no answer from its Raft port, and both sides' logs say why.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("release")
 class RefusedPeersIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final List<String> HERE = List.of("127.0.0.1");
