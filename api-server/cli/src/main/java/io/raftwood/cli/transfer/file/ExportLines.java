@@ -11,18 +11,14 @@ import io.raftwood.json.MalformedJsonException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The lines that {@code raftwood export} writes. */
 final class ExportLines implements ImportFile {
   /** Fits the largest value with every byte written as a six-character JSON escape. */
   private static final int LINE_BYTES_MAX = 7 * (32 << 20);
-
-  /** So much of the file is parsed at once, unless a line is longer. */
-  private static final int CHECK_BYTES = 1 << 17;
 
   private final ImportInput input;
   private final MessageDigest read = Sha256.newDigest();
@@ -65,37 +61,13 @@ final class ExportLines implements ImportFile {
     pace.expect(input.size());
     try {
       seek(0);
-      for (long before = -1; lines.lines() > before; ) {
-        before = lines.lines();
-        checkNextLines(pace);
-      }
-      order.end(lines.lines());
+      visit(Visitor.of(item -> {}, bytes -> pace.passed("checking", bytes, 1)), line -> {});
     } catch (InvalidLineException e) {
       // The import stops at this line too, and says what it has done by then.
     } finally {
       pace.end();
     }
     rewind();
-  }
-
-  /** Parses on all cores, which have nothing else to do before the first write. */
-  private void checkNextLines(TransferProgress pace) {
-    long number = lines.lines();
-    long begin = lines.bytes();
-    List<String> texts = new ArrayList<>();
-    try {
-      Optional<String> text;
-      do {
-        text = next();
-        text.ifPresent(texts::add);
-      } while (text.isPresent() && lines.bytes() - begin < CHECK_BYTES);
-    } finally {
-      // The lines before an unreadable one would be imported, so they are checked too.
-      for (Parsed line : texts.parallelStream().map(Parsed::of).toList()) {
-        take(++number, line);
-      }
-    }
-    pace.passed("checking", lines.bytes() - begin, texts.size());
   }
 
   private void rewind() throws IOException {
@@ -136,10 +108,14 @@ final class ExportLines implements ImportFile {
   @Override
   public void read(long skipped, Visitor visitor) throws IOException {
     seek(skipped);
+    visit(visitor, this::count);
+  }
+
+  private void visit(Visitor visitor, Consumer<String> digested) {
     long bytes = lines.bytes();
     for (Optional<String> line = next(); line.isPresent(); line = next()) {
       parse(line.get()).ifPresent(item -> visitor.item(lines.lines(), item));
-      count(line.get());
+      digested.accept(line.get());
       visitor.passed(lines.lines(), lines.bytes() - bytes);
       bytes = lines.bytes();
     }
@@ -155,27 +131,13 @@ final class ExportLines implements ImportFile {
   }
 
   private Optional<ImportItem> parse(String text) {
-    return take(lines.lines(), Parsed.of(text));
-  }
-
-  private Optional<ImportItem> take(long number, Parsed line) {
-    if (line.error.isPresent()) {
-      MalformedJsonException e = line.error.get();
+    try {
+      Optional<ImportItem> item = text.isBlank() ? Optional.empty() : ExportedLine.read(text);
+      item.ifPresent(one -> order.next(lines.lines(), one));
+      return item;
+    } catch (MalformedJsonException e) {
       throw new InvalidLineException(
-          "line " + number + " is not a valid export line: " + e.getMessage(), e);
-    }
-    line.item.ifPresent(item -> order.next(number, item));
-    return line.item;
-  }
-
-  private record Parsed(Optional<ImportItem> item, Optional<MalformedJsonException> error) {
-    static Parsed of(String text) {
-      try {
-        return new Parsed(
-            text.isBlank() ? Optional.empty() : ExportedLine.read(text), Optional.empty());
-      } catch (MalformedJsonException e) {
-        return new Parsed(Optional.empty(), Optional.of(e));
-      }
+          "line " + lines.lines() + " is not a valid export line: " + e.getMessage(), e);
     }
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The check before the first write, which parses many lines at once. */
+/** The check before the first write. */
 class ExportLinesTest {
   private static final String MEMBER =
       "{\"kind\":\"element\",\"type\":\"set\",\"key\":\"s\",\"element\":\"m\"}\n";
