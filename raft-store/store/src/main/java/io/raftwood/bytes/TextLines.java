@@ -208,16 +208,32 @@ public final class TextLines implements Closeable {
     int length = 0;
     int step = encoding.unit();
     while (true) {
-      for (; from + length + step <= to; length += step) {
-        if ((step == 1 ? buffer[from + length] : unit(from + length)) == '\n') {
-          return length;
-        }
+      length = (step == 1 ? byteLineFeed(from + length) : unitLineFeed(from + length)) - from;
+      if (from + length + step <= to) {
+        return length;
       }
       if (atEnd || length > most) {
         return to - from;
       }
       fill();
     }
+  }
+
+  /** The next line feed in the buffer, or its end. The JIT unrolls only a loop this plain. */
+  private int byteLineFeed(int start) {
+    int at = start;
+    while (at < to && buffer[at] != '\n') {
+      at++;
+    }
+    return at;
+  }
+
+  private int unitLineFeed(int start) {
+    int at = start;
+    while (at + encoding.unit() <= to && unit(at) != '\n') {
+      at += encoding.unit();
+    }
+    return at;
   }
 
   /** Whether anything but line ends follows. */

@@ -255,6 +255,22 @@ class RdbIT {
     assertThat(importing(1, dump, "--verify")).contains("6 keys equal, 1 not");
   }
 
+  /** The first one's batch is then waiting to be sent, in flight, or stored. */
+  @ParameterizedTest
+  @ValueSource(ints = {2500, 4500, 9000})
+  void aNameThatComesAgainInALaterBatchIsNotMerged(int between) throws IOException {
+    StringBuilder file = new StringBuilder("REDIS0009\u00fe\0\2\5twice\1\5first");
+    for (int i = 0; i < between; i++) {
+      file.append("\0\4%04d\1v".formatted(i));
+    }
+    // A checksum of zero stands for none.
+    file.append("\2\5twice\1\5again\u00ff").append("\0".repeat(Long.BYTES));
+    Files.writeString(dump, file, StandardCharsets.ISO_8859_1);
+
+    assertThat(importing(0, dump)).contains(between + 1 + " keys written, 1 kept");
+    assertThat(send(raftwood, "SCARD twice", "SISMEMBER twice first")).containsExactly(":1", ":1");
+  }
+
   @Test
   void interruptedWithinAnObjectItResumes() throws Exception {
     start(REDIS_7);

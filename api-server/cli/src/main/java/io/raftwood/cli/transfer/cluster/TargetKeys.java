@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * Keys and objects of the cluster that is imported into, by name. Methods throw {@link
- * CommandFailedException}. Not thread-safe.
+ * CommandFailedException}. Thread-safe.
  */
 public final class TargetKeys {
   private static final int CALL_BYTES = 256 * 1024;

@@ -4,8 +4,11 @@ import io.raftwood.bytes.Sha256;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.item.ExportedLine;
 import io.raftwood.cli.transfer.item.ImportItem;
+import io.raftwood.cli.transfer.item.ItemLines;
 import io.raftwood.cli.transfer.source.ImportInput;
 import io.raftwood.json.MalformedJsonException;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** The lines that {@code raftwood export} writes. */
 final class ExportLines implements ImportFile {
@@ -61,13 +65,34 @@ final class ExportLines implements ImportFile {
     pace.expect(input.size());
     try {
       seek(0);
-      visit(Visitor.of(item -> {}, bytes -> pace.passed("checking", bytes, 1)), line -> {});
+      forEachLine(this::checkOrder, bytes -> pace.passed("checking", bytes, 1));
     } catch (InvalidLineException e) {
+      if (order.lacksEnd() && !hasMore()) {
+        throw new CommandFailedException(
+            ExitCode.FAILED,
+            e.getMessage() + "; the export is damaged or cut short, and nothing was imported");
+      }
       // The import stops at this line too, and says what it has done by then.
     } finally {
       pace.end();
     }
     rewind();
+  }
+
+  private void checkOrder(String line) {
+    if (ItemLines.standsAlone(line)) {
+      order.endObject();
+    } else {
+      parse(line);
+    }
+  }
+
+  private boolean hasMore() {
+    try {
+      return lines.next().isPresent();
+    } catch (UnreadableTextException _) {
+      return false;
+    }
   }
 
   private void rewind() throws IOException {
@@ -108,15 +133,19 @@ final class ExportLines implements ImportFile {
   @Override
   public void read(long skipped, Visitor visitor) throws IOException {
     seek(skipped);
-    visit(visitor, this::count);
+    forEachLine(
+        line -> {
+          parse(line).ifPresent(item -> visitor.item(lines.lines(), item));
+          count(line);
+        },
+        bytes -> visitor.passed(lines.lines(), bytes));
   }
 
-  private void visit(Visitor visitor, Consumer<String> digested) {
+  private void forEachLine(Consumer<String> action, LongConsumer passedBytes) {
     long bytes = lines.bytes();
     for (Optional<String> line = next(); line.isPresent(); line = next()) {
-      parse(line.get()).ifPresent(item -> visitor.item(lines.lines(), item));
-      digested.accept(line.get());
-      visitor.passed(lines.lines(), lines.bytes() - bytes);
+      action.accept(line.get());
+      passedBytes.accept(lines.bytes() - bytes);
       bytes = lines.bytes();
     }
     order.end(lines.lines());

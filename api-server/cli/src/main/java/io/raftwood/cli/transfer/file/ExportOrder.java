@@ -48,6 +48,15 @@ final class ExportOrder {
     previous = Optional.of(item);
   }
 
+  /** Stands for {@link #next} with a line that is neither an element nor a boundary. */
+  void endObject() {
+    previous = Optional.empty();
+  }
+
+  boolean lacksEnd() {
+    return open;
+  }
+
   private boolean isRepeated(ImportItem.Element first) {
     long digest = Unstored.ofKey(first.database(), first.name());
     return objects.size() < OBJECTS_MAX ? !objects.add(digest) : objects.contains(digest);

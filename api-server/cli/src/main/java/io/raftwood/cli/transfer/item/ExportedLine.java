@@ -320,6 +320,10 @@ public final class ExportedLine {
 
   /** The text of a member; empty if it is missing or null. */
   private Optional<String> said(String name) {
+    return utf8(name).map(Bytes::toUtf8);
+  }
+
+  private Optional<Bytes> utf8(String name) {
     JsonMember member = members.get(name);
     if (member == null || member.kind() == JsonMember.Kind.NULL) {
       return Optional.empty();
@@ -327,7 +331,7 @@ public final class ExportedLine {
     if (member.kind() == JsonMember.Kind.NESTED) {
       throw new MalformedJsonException(name + " is not a string, number or boolean");
     }
-    return Optional.of(member.text());
+    return Optional.of(member.utf8());
   }
 
   private Bytes text(String name, int least, int most) {
@@ -339,16 +343,13 @@ public final class ExportedLine {
   }
 
   Bytes bytes(String name, int least, int most) {
-    Optional<String> plain = said(name);
+    Optional<Bytes> plain = utf8(name);
     Optional<String> base64 = said(name + BASE64_SUFFIX);
     if (plain.isPresent() && base64.isPresent()) {
       throw new MalformedJsonException("both " + name + " and " + name + BASE64_SUFFIX);
     }
     Bytes bytes =
-        plain
-            .map(Bytes::utf8)
-            .or(() -> base64.map(text -> decoded(name, text)))
-            .orElseThrow(() -> missing(name));
+        plain.or(() -> base64.map(text -> decoded(name, text))).orElseThrow(() -> missing(name));
     if (bytes.length() < least) {
       throw new MalformedJsonException(name + " is empty");
     }

@@ -14,6 +14,7 @@ import io.raftwood.tree.structure.DatabaseTreeItem;
 import io.raftwood.tree.structure.TreeItem;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The export format: one JSON object per item and line. Bytes that are not UTF-8 are base64, and
@@ -59,6 +60,11 @@ public final class ItemLines {
   /** The member with the database of a line, unless that is 0. */
   public static final String DATABASE = "db";
 
+  private static final List<String> STANDING_ALONE =
+      Stream.of(KEY, FIELD, MEMBER, SCORED, ENTRY)
+          .map(kind -> "{\"kind\":\"" + kind + "\"")
+          .toList();
+
   private final boolean structure;
 
   /** The name of the tree whose items are being exported. */
@@ -91,6 +97,11 @@ public final class ItemLines {
   /** The line of the library with this {@code text}. */
   public static String ofLibrary(Bytes text) {
     return begin(LIBRARY, 0).put("code", text).toString();
+  }
+
+  /** Whether {@code line} begins as that of a record or a tree's entry does in an export. */
+  public static boolean standsAlone(String line) {
+    return STANDING_ALONE.stream().anyMatch(line::startsWith);
   }
 
   /** The beginning of a line of {@code kind}. */

@@ -30,8 +30,10 @@ public abstract sealed class KeyDestination permits KeyWrites, KeyComparison {
     this.adviceOnFailure = adviceOnFailure;
   }
 
-  /** Settles the pending keys that need not be sent. */
-  void skipPresent() {}
+  /** Settles the pending keys that need not be sent, and runs {@code meanwhile}. */
+  void skipPresent(Runnable meanwhile) {
+    meanwhile.run();
+  }
 
   /** Announces the keys that are sent next. */
   void begin(List<Bytes> strings, List<Bytes> objects) {}

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer.redis;
 
+import io.raftwood.cli.client.RequestWindow;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
@@ -48,10 +49,21 @@ public final class KeyWrites extends KeyDestination {
     }
   }
 
+  /**
+   * A lookup waits for all that is committed. Begun before a send, it runs beside the apply of that;
+   * begun behind it, the two would take turns.
+   */
   @Override
-  void skipPresent() {
-    if (!overwrite) {
-      target.present(position.database(), position.unsent()).forEach(position::present);
+  void skipPresent(Runnable meanwhile) {
+    int database = position.database();
+    List<Bytes> names = overwrite ? List.of() : position.unsent();
+    try (RequestWindow lookup = new RequestWindow()) {
+      lookup.send(
+          new RequestWindow.Names(),
+          0,
+          () -> target.present(database, names),
+          found -> found.forEach(position::present));
+      meanwhile.run();
     }
   }
 

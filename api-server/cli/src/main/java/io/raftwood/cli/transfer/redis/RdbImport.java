@@ -40,7 +40,11 @@ public final class RdbImport {
   private final LongUnaryOperator expiries;
 
   private final KeyDestination destination;
-  private final Map<Bytes, Value> batch = new LinkedHashMap<>();
+  private Map<Bytes, Value> batch = new LinkedHashMap<>();
+
+  /** The batch before {@link #batch}, whose names have been looked up in the cluster. */
+  private Map<Bytes, Value> checked = Map.of();
+
   private int batchKeys;
   private long batchBytes;
   private long keysRead;
@@ -79,8 +83,9 @@ public final class RdbImport {
         position.choice().sourceOf(position.database()),
         (key, reader) -> {
           destination.poll();
-          if (position.isInFlight(key.name())) {
+          if (position.isInFlight(key.name()) || checked.containsKey(key.name())) {
             // The file may have the name twice.
+            sendEarly();
             destination.await();
           }
           if (++keysRead > readBefore && pattern.matches(key.name())) {
@@ -89,10 +94,12 @@ public final class RdbImport {
           if (position.isWaiting(key.name())) {
             long expiry = expiries.applyAsLong(key.expiryMillis());
             copy(new RdbKey(key.database(), key.name(), key.type(), expiry), reader);
+          } else {
+            // The next wanted key may be far away, and meanwhile a client could take a name.
+            sendEarly();
           }
         });
-    flush();
-    destination.await();
+    drain();
   }
 
   private void copy(RdbKey key, RdbReader reader) {
@@ -105,22 +112,42 @@ public final class RdbImport {
     }
     batchBytes += key.name().length();
     if (++batchKeys >= BATCH_KEYS || batchBytes >= BATCH_BYTES) {
-      flush();
+      advance();
     }
   }
 
-  private void flush() {
-    destination.skipPresent();
-    List<Value> values = batch.values().stream().filter(Value::isWanted).toList();
+  /** Sends the batch that is checked, and meanwhile checks the one that has been read. */
+  private void advance() {
+    destination.skipPresent(beginChecked());
+    checked = batch;
+    batch = new LinkedHashMap<>();
+    pace.passed("importing", 0, batchKeys);
+    batchKeys = 0;
+    batchBytes = 0;
+  }
+
+  private void drain() {
+    advance();
+    beginChecked().run();
+    destination.await();
+  }
+
+  private void sendEarly() {
+    if (!checked.isEmpty()) {
+      beginChecked().run();
+    }
+  }
+
+  /** Announces the keys of the batch that is checked; returns what sends them. */
+  private Runnable beginChecked() {
+    List<Value> values = checked.values().stream().filter(Value::isWanted).toList();
+    checked = Map.of();
     destination.begin(names(values, Optional::isEmpty), names(values, Optional::isPresent));
     Map<Bytes, Long> ends =
         values.stream().collect(Collectors.toMap(one -> one.key.name(), Value::end));
-    destination.sendAhead(
-        sink -> values.forEach(value -> value.moveTo(sink)), () -> position.written(ends));
-    pace.passed("importing", 0, batchKeys);
-    batch.clear();
-    batchKeys = 0;
-    batchBytes = 0;
+    return () ->
+        destination.sendAhead(
+            sink -> values.forEach(value -> value.moveTo(sink)), () -> position.written(ends));
   }
 
   private static List<Bytes> names(List<Value> values, Predicate<Optional<ObjectType>> type) {
@@ -192,8 +219,7 @@ public final class RdbImport {
 
     private void sendPiece() {
       if (!begun) {
-        flush();
-        destination.await();
+        drain();
         if (!isWanted()) {
           refusal = Optional.of("the cluster has the key");
           return;

@@ -177,7 +177,7 @@ public final class RedisImport {
 
   private void copyWaiting() {
     int keys = position.waiting().size();
-    destination.skipPresent();
+    destination.skipPresent(() -> {});
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       copy(reads.look(position.waiting()));
     }

@@ -45,6 +45,16 @@ class ExportLinesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"{\"ki", "{\"kind\":\"key\",\"key\":\"k", "{\"key\":\"\u00c3"})
+  void anExportThatIsCutWithinALineIsRefused(String rest) throws IOException {
+    assertThatThrownBy(() -> check(ItemLines.BEGIN + "\n" + KEY + rest))
+        .hasMessageContainingAll("line 3", "cut short", "nothing was imported");
+
+    // Written by hand or by an earlier release, it has no end that could be missing.
+    check(KEY + rest);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"{\n", "\u00ff\n"})
   void onlyTheLinesBeforeAnInvalidOneCount(String invalid) throws IOException {
     check(MEMBER + KEY + invalid + MEMBER);
