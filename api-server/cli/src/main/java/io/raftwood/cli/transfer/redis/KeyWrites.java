@@ -1,8 +1,8 @@
 package io.raftwood.cli.transfer.redis;
 
-import io.raftwood.cli.client.RequestWindow;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestWindow;
 import io.raftwood.cli.transfer.cluster.DatabaseRoom;
 import io.raftwood.cli.transfer.cluster.ImportRule;
 import io.raftwood.cli.transfer.cluster.ImportSink;
@@ -50,8 +50,8 @@ public final class KeyWrites extends KeyDestination {
   }
 
   /**
-   * A lookup waits for all that is committed. Begun before a send, it runs beside the apply of that;
-   * begun behind it, the two would take turns.
+   * A lookup waits for all that is committed. Begun before a send, it runs beside the apply of
+   * that; begun behind it, the two would take turns.
    */
   @Override
   void skipPresent(Runnable meanwhile) {

@@ -107,8 +107,9 @@ public final class RedisPosition {
       obstacle.ifPresent(why -> kept.clear());
     }
     leftOut.goOn(kept);
-    waiting.addAll(names(WAITING));
     strings.addAll(names(STRINGS));
+    waiting.addAll(strings);
+    waiting.addAll(names(WAITING));
     kept.putAll(Map.of(INTO, cluster, WHAT, what, RUN, source.runId()));
     kept.putIfAbsent(DATABASE, choice.target());
     kept.putIfAbsent(WRITES, source.writes());
@@ -265,7 +266,8 @@ public final class RedisPosition {
 
   void save() {
     strings.retainAll(waiting);
-    put(WAITING, waiting.stream());
+    // The names are most of the file, so none of the strings is in it twice.
+    put(WAITING, waiting.stream().filter(name -> !strings.contains(name)));
     put(STRINGS, strings.stream());
     put(OBJECTS, objects.stream());
     leftOut.keepIn(kept);
