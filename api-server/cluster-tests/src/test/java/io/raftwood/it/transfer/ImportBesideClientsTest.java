@@ -232,7 +232,9 @@ class ImportBesideClientsTest {
     Path file = saved("export");
     users.ask("FLUSHDB");
     List<String> lines = Files.readAllLines(file);
-    Files.write(file, Stream.concat(lines.stream().limit(LARGE - 500), Stream.of("oops")).toList());
+    List<String> broken = new ArrayList<>(lines);
+    broken.add(LARGE - 500, "oops");
+    Files.write(file, broken);
     assertThat(importing(file, "--all-databases", () -> {}).exitCode()).isEqualTo(1);
     assertThat(users.left("list-large")).isNotEmpty();
     importing(Files.write(file, lines), "--all-databases", () -> {}).ok();
