@@ -10,6 +10,7 @@ import io.raftwood.fixtures.Seeds;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.machine.MeasurementMachine;
+import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.machine.SweepMachine;
 import io.raftwood.kv.object.Elements;
 import io.raftwood.kv.object.FoundObject;
@@ -169,7 +170,14 @@ class ByteCountsTest {
         CommandTable.parse(Stream.concat(head, arguments.stream()).toList()).orElseThrow();
   }
 
-  private void restore(List<Bytes> items) {
+  /** As in a cluster, a group that has split gets only the items of its own slots. */
+  private void restore(List<Bytes> backup) {
+    Ownership own = redis.applier().ownership();
+    RecordArchive archive = new RecordArchive();
+    List<Bytes> items =
+        backup.stream()
+            .filter(item -> own.slots().contains(archive.slotOf(item, own.rule())))
+            .toList();
     List<RestoreRule> rules =
         Stream.of(RestoreRule.values()).filter(rule -> isRaised() || !rule.continues()).toList();
     if (!items.isEmpty()) {
