@@ -12,7 +12,9 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.redis.ElementItem;
 import io.raftwood.redis.script.Library;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -116,7 +118,10 @@ public final class ImportSink implements ImportItem.Sink, AutoCloseable {
 
   private void add(List<Item> more) {
     long bytes = bytes(more);
-    if (itemBytes + bytes > CALL_BYTES || items.size() + more.size() > CALL_ITEMS) {
+    if (!fits(more.size(), bytes)) {
+      sendAllButObjectOf(more.getFirst());
+    }
+    if (!fits(more.size(), bytes)) {
       sendRecords();
     }
     items.addAll(more);
@@ -124,6 +129,21 @@ public final class ImportSink implements ImportItem.Sink, AutoCloseable {
     if (itemBytes >= CALL_BYTES) {
       sendRecords();
     }
+  }
+
+  private boolean fits(int count, long bytes) {
+    return itemBytes + bytes <= CALL_BYTES && items.size() + count <= CALL_ITEMS;
+  }
+
+  /** Two requests that share an object cannot be in flight together. */
+  private void sendAllButObjectOf(Item next) {
+    Deque<Item> begun = new ArrayDeque<>();
+    while (!items.isEmpty() && next.read().continues(items.getLast().read())) {
+      begun.addFirst(items.removeLast());
+    }
+    sendRecords();
+    items.addAll(begun);
+    itemBytes = bytes(items);
   }
 
   private static long bytes(List<Item> all) {
