@@ -89,10 +89,12 @@ class CrashAllIT {
       for (int node = 0; node < cluster.size(); node++) {
         cluster.process(node).awaitExit(LIMIT);
       }
-      cluster.startAll();
+      // Leadership may take many seconds to move back, and the warm-up uses the CPU meanwhile.
+      cluster.startAllUntilReady();
       for (int node = 0; node < cluster.size(); node++) {
         assertQuickStartFromSnapshot(cluster, node, empty);
       }
+      cluster.awaitSettled();
       assertSampleReadable(cluster, records);
       cluster.awaitEqualReplicas();
     }
