@@ -7,7 +7,7 @@ import java.util.Locale;
 /**
  * The results of {@link SettleCommand}.
  *
- * @param startSeconds until the nodes were ready, with their own warm-up
+ * @param startSeconds until the nodes were ready
  */
 record SettleReport(String workload, double startSeconds, List<Round> rounds) {
   private static final double FACTOR = 1.5;

@@ -64,6 +64,19 @@ public final class ServerProcesses {
         .sum();
   }
 
+  /**
+   * The memory of all in RAM, in which a page that they share counts once.
+   *
+   * @throws IOException if one of them does not run
+   */
+  public long proportionalBytes() throws IOException {
+    long bytes = 0;
+    for (long pid : pids) {
+      bytes += ProcessUsage.proportionalBytes(pid);
+    }
+    return bytes;
+  }
+
   /** Nothing if there is no such directory: then the servers are not known, which is no error. */
   private static List<Path> matching(Path directory, String glob) {
     List<Path> found = new ArrayList<>();

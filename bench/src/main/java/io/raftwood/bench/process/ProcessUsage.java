@@ -66,8 +66,17 @@ public record ProcessUsage(
 
   /** Resident memory; {@code status} are the lines of {@code /proc/PID/status}. 0 for a zombie. */
   static long residentBytes(List<String> status) {
-    return status.stream()
-        .filter(line -> line.startsWith("VmRSS:"))
+    return bytesOf("VmRSS:", status);
+  }
+
+  /** The proportional set size (PSS) of the process {@code pid}. */
+  public static long proportionalBytes(long pid) throws IOException {
+    return bytesOf("Pss:", Files.readAllLines(Path.of("/proc", "" + pid, "smaps_rollup")));
+  }
+
+  private static long bytesOf(String field, List<String> lines) {
+    return lines.stream()
+        .filter(line -> line.startsWith(field))
         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
         .findFirst()
         .orElse(0);

@@ -39,6 +39,8 @@ public final class RaftwoodPeer implements Peer {
     this.endpoints = FreePorts.endpoints(FreePorts.consecutive(3 * setup.nodes()), setup.nodes());
     this.environment = new HashMap<>(setup.environment());
     environment.putAll(setup.distance().environment(firstPort(1), setup.nodes()));
+    // The launcher of another build would have that made during the measurement.
+    environment.put("RAFTWOOD_CLASS_DATA", "manual");
     this.end = EndWithProgram.processes(() -> processes().pids());
   }
 
