@@ -43,7 +43,9 @@ final class GarbageLimit {
 
   private static void watch(MemoryPoolMXBean old) {
     GarbageLimit limit = new GarbageLimit(NominalHeap.BYTES);
+    Runnable idle = IdleHeap.ofThisJvm(old);
     while (!Thread.interrupted()) {
+      idle.run();
       if (limit.isCollectionDue(old.getUsage().getUsed())) {
         ManagementFactory.getMemoryMXBean().gc();
       }

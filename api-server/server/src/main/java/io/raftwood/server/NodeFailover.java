@@ -1,11 +1,11 @@
 package io.raftwood.server;
 
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.placement.ZoneRule;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
 import io.raftwood.peer.PeerMessageKind;
@@ -18,18 +18,16 @@ import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.member.LeaderContact;
 import io.raftwood.server.redis.RedisEndpoint;
 import io.raftwood.server.redis.sentinel.Hello;
+import io.raftwood.server.redis.sentinel.HelloSender;
 import io.raftwood.server.redis.sentinel.MasterElection;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.settings.ConfigTranslation;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -47,6 +45,9 @@ final class NodeFailover {
   /** How long a master may fail its readiness checks before it is replaced. */
   private static final Duration UNREADY_MAX = Duration.ofSeconds(10);
 
+  /** The checks cost more than all else in a tick, and failing them matters only much later. */
+  private static final Duration RECHECK = Duration.ofSeconds(1);
+
   private static final Duration SUCCESSOR_AWAITED = Duration.ofSeconds(3);
   private static final String ANY_ADDRESS = "0.0.0.0";
 
@@ -58,11 +59,10 @@ final class NodeFailover {
 
   private final NodeTasks tasks;
 
-  /** The hello in flight to each node, or its last one. */
-  private final Map<String, Sent> sent = new HashMap<>();
+  private final HelloSender hellos;
 
   private Optional<Grace> grace = Optional.empty();
-  private long ticks;
+  private Deadline nextCheck = Deadline.after(Duration.ZERO);
   private volatile boolean stopping;
 
   /** Whether this node leaves the choice of a master to the leader that is about to follow it. */
@@ -70,8 +70,6 @@ final class NodeFailover {
 
   /** The state that lasts for a while after the node was last ready, or has started. */
   private record Grace(Deadline end, Hello.State state) {}
-
-  private record Sent(Hello hello, long tick, CompletableFuture<Bytes> reply) {}
 
   NodeFailover(ServerConfig config, NodeReplication node, BooleanSupplier ready, NodeExits exits) {
     this.config = config;
@@ -82,6 +80,7 @@ final class NodeFailover {
     Duration silence =
         Collections.max(List.of(StatusBoard.FRESH, ConfigTranslation.leaderSilence(config)));
     election = new MasterElection(config.node().name(), silence, System::nanoTime);
+    hellos = new HelloSender(node.runtime.transport(), election::helloOf);
     node.runtime.serve(PeerMessageKind.SENTINEL_HELLO, election);
     gauge(
         "raftwood_cut_off",
@@ -105,7 +104,6 @@ final class NodeFailover {
     tasks.every(
         TICK_MILLIS,
         () -> {
-          ticks++;
           watchLeaders(endpoint, pubSub);
           greet();
           repelLeadership();
@@ -171,6 +169,9 @@ final class NodeFailover {
       return;
     }
     Set<String> members = nodes.stream().map(NodeRecord::name).collect(Collectors.toSet());
+    members.stream()
+        .filter(name -> node.board.report(name, StatusBoard.FRESH).isPresent())
+        .forEach(name -> election.reported(name, node.board.silence(name)));
     boolean decides =
         !handingOver && node.replicas.find(first.get().name()).filter(RaftGroup::leads).isPresent();
     Hello hello =
@@ -182,27 +183,7 @@ final class NodeFailover {
                 decides,
                 this::groupsLed,
                 new ZoneRule(node.cluster.map().orElseThrow())::leaderRank));
-    sent.keySet().retainAll(members);
-    nodes.stream()
-        .filter(other -> !other.name().equals(hello.node()))
-        .forEach(other -> send(hello, other));
-  }
-
-  /** One hello at a time, so that they arrive in order. */
-  private void send(Hello hello, NodeRecord other) {
-    Sent last = sent.get(other.name());
-    if (last == null
-        || last.reply().isDone() && (!last.hello().equals(hello) || ticks - last.tick() > 1)) {
-      CompletableFuture<Bytes> reply =
-          node.runtime
-              .transport()
-              .call(
-                  other.raft(),
-                  PeerMessageKind.SENTINEL_HELLO,
-                  Hello.LAYOUT.encode(hello),
-                  HELLO_TIMEOUT);
-      sent.put(other.name(), new Sent(hello, ticks, reply));
-    }
+    hellos.send(hello, nodes, Feature.NEWS_BETWEEN_NODES.isEnabledAt(node.levels.level()));
   }
 
   /** No node prefers one that says it is warming up as a leader. */
@@ -254,7 +235,10 @@ final class NodeFailover {
     if (stopping) {
       return Hello.State.STOPPING;
     }
-    boolean isReady = config.redis().hasDataPort() && ready.getAsBoolean();
+    boolean isReady = nextCheck.passed() && config.redis().hasDataPort() && ready.getAsBoolean();
+    if (isReady) {
+      nextCheck = Deadline.after(RECHECK);
+    }
     if (isReady || grace.isEmpty()) {
       grace =
           Optional.of(
@@ -272,7 +256,7 @@ final class NodeFailover {
   void beginStop() {
     handingOver = true;
     stopping = true;
-    tasks.run(node.runtime.ticker(), this::greet);
+    tasks.soon(this::greet);
   }
 
   /** Blocks until Sentinel names another master, if there can be one. */

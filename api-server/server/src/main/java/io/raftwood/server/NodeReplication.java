@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.IoErrors;
 import io.raftwood.change.SharedBudget;
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.control.RuleDriver;
@@ -43,6 +44,7 @@ import io.raftwood.server.growth.LocalUsage;
 import io.raftwood.server.member.NodeLevels;
 import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.member.NodeSubscriptions;
+import io.raftwood.server.member.WatchDemand;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.ReplicaHost;
@@ -80,6 +82,7 @@ final class NodeReplication implements AutoCloseable {
   final DataDirectory data;
   final RocksDbTabletStore tablets;
   final JRaftRuntime runtime;
+  final WatchDemand demand;
   final NodeSubscriptions subscriptions;
   final GroupMachines machines;
   final DiskGuards disks;
@@ -106,6 +109,8 @@ final class NodeReplication implements AutoCloseable {
         new JRaftRuntime(
             ConfigTranslation.address(config.raft().endpoint()),
             NodeTls.of(config, identity, cluster));
+    demand = new WatchDemand(data, cluster::nodes, runtime.transport(), runtime.peerThreads());
+    runtime.serve(PeerMessageKind.WATCHED, demand);
     subscriptions = new NodeSubscriptions(self, cluster, board);
     machines =
         new GroupMachines(new TreeMetrics(registry), subscriptions::isGone)
@@ -127,8 +132,8 @@ final class NodeReplication implements AutoCloseable {
                 directory.resolve(ServerNode.RAFT),
                 tablets,
                 group -> new ReplicaDiskSpace(disk::space, () -> space.of(group)),
-                config.watch().memory(),
-                new SharedBudget(config.watch().eventMemory()),
+                demand.budget(config.watch().memory()),
+                new SharedBudget(demand.budget(config.watch().eventMemory())),
                 config.history().enabled()),
             machines,
             cluster,
@@ -150,6 +155,16 @@ final class NodeReplication implements AutoCloseable {
     runtime.identify(new StoredLocalNode(data, cluster));
     membership.serve(levels.newcomers());
 
+    // A new group begins at the first level, and a new cluster is not ready before all are raised.
+    Runnable raise = () -> membership.soon(levels::tick);
+    replicas.onFirstLeadership(raise);
+    replicas.onApplied(
+        ClusterMap.META_GROUP,
+        () -> {
+          if (data.isFounding()) {
+            raise.run();
+          }
+        });
     membership.figures(disk::figures);
     if (config.raft().cliRpc()) {
       runtime.serveCli(membership.peerChanges());

@@ -56,8 +56,8 @@ import org.slf4j.LoggerFactory;
  * One node: everything that runs in a process, made and started in order, stopped in reverse.
  *
  * <p>Order of the start: data directory (identity, lock), storage, Raft port, HTTP port (serves
- * {@code /livez}, not ready yet), handshake with the other nodes, replicas. The warm-up runs
- * concurrently with the last two.
+ * {@code /livez}, not ready yet), handshake with the other nodes, replicas. The warm-up runs while
+ * those catch up; in a new cluster it follows the founding.
  */
 public final class ServerNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerNode.class);
@@ -108,6 +108,8 @@ public final class ServerNode implements AutoCloseable {
     feeds =
         NodeFeeds.start(
             config, node.cluster, node.board, node.runtime, node.replicas, node.longQueries);
+    feeds.records().onWatch(node.demand::noteWatcher);
+    feeds.objects().onWatch(node.demand::noteWatcher);
     guard = node.guard(router);
     eviction = new NodeEviction(config, node.cluster, node.replicas, node.runtime);
     loops = node.loops(config, router, guard);
@@ -139,6 +141,7 @@ public final class ServerNode implements AutoCloseable {
     periodic =
         List.of(
             node.levels::tick,
+            () -> node.demand.tick(node.levels.level()),
             node.lag::tick,
             new SnapshotEntries(node.replicas, router, node.runtime.ticker())::tick,
             guard::tick,

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * A memory budget shared by several rings; the oldest changes of any ring are dropped first. An
@@ -18,14 +19,15 @@ public final class SharedBudget {
    */
   static final long OVERDRAFT_BYTES = MemoryPlan.UNREAD_EVENTS.bytes();
 
-  private final long bytesMax;
+  private final LongSupplier limit;
   private final AtomicLong clock = new AtomicLong();
 
   /** The non-empty rings. An unused ring leaves the set with its last change. */
   private final Set<ChangeRing> rings = new HashSet<>();
 
-  public SharedBudget(long bytesMax) {
-    this.bytesMax = bytesMax;
+  /** {@code limit} is how many bytes the rings may take now. */
+  public SharedBudget(LongSupplier limit) {
+    this.limit = limit;
   }
 
   public ChangeRing newRing() {
@@ -45,6 +47,7 @@ public final class SharedBudget {
 
   /** Drops changes beyond the budget; held ones only beyond the overdraft. */
   public synchronized void trim() {
+    long bytesMax = limit.getAsLong();
     for (long bytes = bytes(); bytes > bytesMax; bytes = bytes()) {
       ChangeRing oldest =
           Collections.min(rings, Comparator.comparingLong(ChangeRing::oldestWritten));

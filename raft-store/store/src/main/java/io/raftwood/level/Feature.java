@@ -126,6 +126,8 @@ public enum Feature {
   HISTORY_GUARD(10),
   /** The rank tree finds the offset of {@code LIMIT}, and is built at once for a stored result. */
   RANK_SHORTCUTS(10),
+  /** Nodes tell each other of the first watcher, and repeat reports and hellos more rarely. */
+  NEWS_BETWEEN_NODES(10),
 
   /** Databases 1 to 15 hold the tables, trees and cache entries of HTTP clients. */
   HTTP_DATABASES(10);

@@ -28,6 +28,8 @@ public enum PeerMessageKind {
   CHANGES(16),
   /** Events of a group that the receiver hosts, for subscribers on another node. */
   EVENTS(26),
+  /** Some node has had a watcher or subscriber. */
+  WATCHED(46),
   /** The sender is still warming up. */
   WARMING(17),
   /** The sender's disk is slow, or has stalled. */

@@ -10,6 +10,7 @@ import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.concurrent.Ticks;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
@@ -26,7 +27,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -61,6 +61,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   private final LongAdder read = new LongAdder();
   private final LongAdder fetched = new LongAdder();
   private volatile List<String> known = List.of();
+  private volatile Runnable onWatch = () -> {};
 
   /**
    * Shows what {@code replicas} and other nodes have.
@@ -99,9 +100,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     NodeChanges events =
         new NodeChanges(
             RingKind.EVENTS, hosts, cluster, replicas, transport, any -> budget.newRing());
-    var unused =
-        events.thread.scheduleWithFixedDelay(
-            budget::trim, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    var unused = Ticks.every(events.thread, LOOK_MILLIS, budget::trim);
     return events;
   }
 
@@ -124,13 +123,18 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
     this.waker = new WatchNotifier(() -> rings(this::ring), thread, kind.pause());
-    thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    Ticks.every(thread, LOOK_MILLIS, this::look);
   }
 
   /** The first changes of a mirror need not wait for the next look. */
   private ChangeRing watched(ChangeRing ring) {
     ring.onChange(waker::changed);
     return ring;
+  }
+
+  /** Sets the task that runs before each watcher begins. It must not block. */
+  public void onWatch(Runnable task) {
+    onWatch = task;
   }
 
   /** Where watchers are woken. */
@@ -318,6 +322,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   @Override
   public Watcher watch(ChangeFilter filter, Runnable wake) {
+    onWatch.run();
     boolean first = !waker.isWatched();
     if (first) {
       known = groups(kind.all());

@@ -46,7 +46,7 @@ class EventsTest {
     pending.begin(7, 9);
     pending.inDatabase(3).event(EventName.EXPIRE, 4, KEY);
     pending.message(Message.Scope.SHARDED, 6, Bytes.EMPTY, Bytes.utf8("hi"));
-    ChangeRing ring = new SharedBudget(MIB).newRing();
+    ChangeRing ring = new SharedBudget(() -> MIB).newRing();
     ring.addEvents(pending, 7);
     ByteWriter out = new ByteWriter();
     for (ChangeScan scan = ring.walk(ChangePosition.FIRST).orElseThrow(); scan.next(); ) {
@@ -95,7 +95,7 @@ class EventsTest {
 
   @Test
   void theLongestMessageStaysWholeAmongBusyGroups() {
-    SharedBudget budget = new SharedBudget(16 * MIB);
+    SharedBudget budget = new SharedBudget(() -> 16 * MIB);
     List<ChangeRing> rings = Stream.generate(budget::newRing).limit(8).toList();
     for (int i = 0; i < 400; i++) {
       publish(rings.get(i % 8), 50_000);
@@ -113,7 +113,7 @@ class EventsTest {
   @Test
   void theRoomIsKeptAndAReaderGetsEverythingOrKnowsThatItDoesNot() {
     SplittableRandom random = new SplittableRandom(20261228);
-    SharedBudget budget = new SharedBudget(MIB);
+    SharedBudget budget = new SharedBudget(() -> MIB);
     List<ChangeRing> rings = Stream.generate(budget::newRing).limit(4).toList();
     List<List<Long>> published = Stream.<List<Long>>generate(ArrayList::new).limit(4).toList();
     for (int i = 0; i < 3000; i++) {
@@ -137,7 +137,7 @@ class EventsTest {
 
   @Test
   void whatAReaderHoldsMayOverdrawTheRoomUntilItIsRead() {
-    SharedBudget budget = new SharedBudget(16 * MIB);
+    SharedBudget budget = new SharedBudget(() -> 16 * MIB);
     ChangeRing ring = budget.newRing();
     ring.hold(this, ChangePosition.FIRST, Duration.ofHours(1));
     for (int i = 0; i < 5; i++) {
@@ -157,7 +157,7 @@ class EventsTest {
 
   @Test
   void aCommitWithTooManyEventsKeepsItsMessagesAndSaysWhatIsMissing() {
-    ChangeRing ring = new SharedBudget(16 * MIB).newRing();
+    ChangeRing ring = new SharedBudget(() -> 16 * MIB).newRing();
     ring.hold(this, ChangePosition.FIRST, Duration.ofHours(1));
     Bytes longKey = Bytes.wrap(new byte[64 << 10]);
     pending.begin(1, 0);

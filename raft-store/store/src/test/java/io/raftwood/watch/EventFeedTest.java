@@ -108,7 +108,7 @@ class EventFeedTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
   void aBurstBeyondTheRoomWaitsForABusyReader(int node) {
-    try (FakeNodes small = new FakeNodes(() -> new SharedBudget(1 << 20).newRing())) {
+    try (FakeNodes small = new FakeNodes(() -> new SharedBudget(() -> 1 << 20).newRing())) {
       small.events(node).follow(BOTH, heard).begun().join();
       small.replicas.values().forEach(replica -> replica.publish("pause"));
       heard.is("pause");

@@ -163,7 +163,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
             () -> Optional.of(map()),
             eventsOf(node),
             this,
-            new SharedBudget(1 << 20));
+            new SharedBudget(() -> 1 << 20));
     feeds.add(feed);
     return EventFeed.of(feed);
   }

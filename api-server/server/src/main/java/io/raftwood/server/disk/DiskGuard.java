@@ -2,6 +2,7 @@ package io.raftwood.server.disk;
 
 import io.raftwood.admin.NodeStats;
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.concurrent.Ticks;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.DiskThresholds;
 import io.raftwood.raft.DiskThresholds.Disk;
@@ -78,7 +79,7 @@ public final class DiskGuard implements AutoCloseable {
   /** Measures now, on this thread, and then four times a second until closed. */
   public void start() {
     look();
-    thread.scheduleWithFixedDelay(this::lookOrSay, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    Ticks.every(thread, LOOK_MILLIS, this::lookOrSay);
   }
 
   private void lookOrSay() {

@@ -32,6 +32,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
   private boolean walked;
   private long walkedNanos;
   private long used;
+  private long freeAtWalk;
 
   /**
    * Measures {@code directory}.
@@ -61,7 +62,11 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
   public synchronized Optional<Disk> get() {
     long total = file.getTotalSpace();
     long now = nanoClock.getAsLong();
-    if (walks && (!walked || now - walkedNanos >= pauseNanos)) {
+    long free = file.getUsableSpace();
+    // While the free space stays the same, the files have hardly changed.
+    long pause = free == freeAtWalk ? WALK_NANOS : pauseNanos;
+    if (walks && (!walked || now - walkedNanos >= pause)) {
+      freeAtWalk = free;
       used = bytesBelow(directory);
       walked = true;
       walkedNanos = now;
@@ -69,9 +74,7 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
         pauseNanos = Math.min(WALK_NANOS, EAGER_PART * (nanoClock.getAsLong() - now));
       }
     }
-    return total <= 0
-        ? Optional.empty()
-        : Optional.of(new Disk(file.getUsableSpace(), total, used));
+    return total <= 0 ? Optional.empty() : Optional.of(new Disk(free, total, used));
   }
 
   /** Hard links count once: snapshots share most of their files with the tablet. */

@@ -3,6 +3,7 @@ package io.raftwood.server.disk;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.concurrent.Daemons;
+import io.raftwood.concurrent.Ticks;
 import io.raftwood.membership.report.SlowDisks;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -75,8 +75,7 @@ public final class StallGuard implements AutoCloseable {
 
   public void start() {
     tickNanos = System.nanoTime();
-    var unused =
-        thread.scheduleWithFixedDelay(this::run, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    var unused = Ticks.every(thread, TICK_MILLIS, this::run);
   }
 
   private void run() {

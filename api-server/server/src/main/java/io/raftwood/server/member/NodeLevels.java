@@ -186,7 +186,7 @@ public final class NodeLevels implements MetaLevel {
   public static RequestRules rules(
       Predicate<Query> isShort, IntSupplier level, IntSupplier expected) {
     List<Machine> machines = new ArrayList<>(GroupMachines.ofAllFamilies());
-    machines.add(new CacheMachine(new CacheActivity()));
+    machines.add(new CacheMachine(new CacheActivity(0)));
     LevelGate gate = new LevelGate("the cluster", machines);
     return new LevelRules(gate, isShort, level, expected);
   }

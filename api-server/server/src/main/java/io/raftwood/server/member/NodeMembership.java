@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.level.Feature;
 import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.check.SnapshotService;
 import io.raftwood.membership.check.StateHashService;
@@ -85,7 +86,7 @@ public final class NodeMembership implements AutoCloseable {
   private volatile Supplier<NodeStats> figures = () -> NodeStats.UNKNOWN;
   private volatile boolean startRecorded;
   private volatile Optional<ReportSender> reports = Optional.empty();
-  private volatile Optional<JoinOutcome.Joined> joined = Optional.empty();
+  private volatile Optional<String> clusterId = Optional.empty();
 
   public NodeMembership(
       JRaftRuntime runtime,
@@ -157,7 +158,7 @@ public final class NodeMembership implements AutoCloseable {
   public void serve(JoinLevelGuard newcomers) {
     runtime.serve(
         PeerMessageKind.HELLO,
-        new HelloService(data, wishes.plan(), cluster, board, () -> joined.isPresent()));
+        new HelloService(data, wishes.plan(), cluster, board, () -> clusterId.isPresent()));
     runtime.serve(PeerMessageKind.WARMING, board.warming());
     runtime.serve(PeerMessageKind.SLOW_DISK, board.disks());
     runtime.serve(PeerMessageKind.HEARD, Testimony.service(board));
@@ -174,7 +175,7 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   private Optional<String> clusterId() {
-    return joined.flatMap(member -> member.identity().clusterId());
+    return clusterId;
   }
 
   /** Finds or founds the cluster; to be called once the runtime has started. */
@@ -220,16 +221,18 @@ public final class NodeMembership implements AutoCloseable {
     cluster.onChange(map -> follow(member));
     replicas.seeds().onSeed(() -> follow(member));
     cluster.map().ifPresent(map -> replicas.startWanted(map, member));
-    joined = Optional.of(member);
+    clusterId = self.clusterId();
     Runnable look =
         () -> {
           watch.tick();
           meta.tick();
         };
     replica.onApplied(look);
+    replica.onApplied(replica::announceCommit);
     reports = Optional.of(new ReportSender(this::report, board, this::others, runtime.transport()));
     tasks.every(TICK_MILLIS, look);
-    tasks.every(TICK_MILLIS, this::sendReport);
+    tasks.every(
+        TICK_MILLIS, () -> sendReport(Feature.NEWS_BETWEEN_NODES.isEnabledAt(replica.level())));
     CopyReportSender copies =
         new CopyReportSender(self.name(), replicas, board.copies(), runtime.transport());
     tasks.every(TICK_MILLIS, () -> copies.send(others().values()));
@@ -238,14 +241,13 @@ public final class NodeMembership implements AutoCloseable {
         tasks::every,
         new HelloRequest(self, wishes.plan()),
         group -> snapshots.take(Optional.of(group), JobProgress.whileAdvancing(SNAPSHOT_PATIENCE)),
-        this::sendReport,
+        () -> sendReport(false),
         retirement -> retire(retirement, member));
     RemovalWatch removal = removalWatch(self);
     tasks.every(TICK_MILLIS, removal::tick);
     runtime
         .tls()
-        .ifPresent(tls ->
-            tls.onUnlisted(epoch -> tasks.run(runtime.ticker(), () -> removal.unlisted(epoch))));
+        .ifPresent(tls -> tls.onUnlisted(epoch -> tasks.soon(() -> removal.unlisted(epoch))));
     periodic.forEach(task -> tasks.every(TICK_MILLIS, task));
     recordStart(self);
     return member;
@@ -281,7 +283,7 @@ public final class NodeMembership implements AutoCloseable {
           refusal.ifPresent(endings::refused);
           startRecorded = true;
         });
-    tasks.every(RECORDER_TICK_MILLIS, recorder::tick);
+    tasks.until(recorder.outcome(), RECORDER_TICK_MILLIS, recorder::tick);
   }
 
   /** A map from the log's past may have members that are gone, so this catches up first. */
@@ -303,15 +305,20 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Sends the other nodes a report of this node's replicas at once. */
   public void reportNow() {
-    runtime.ticker().execute(() -> tasks.run(this::sendReport));
+    tasks.soon(() -> sendReport(false));
   }
 
-  private void sendReport() {
-    reports.ifPresent(ReportSender::tick);
+  private void sendReport(boolean mayRest) {
+    reports.ifPresent(sender -> sender.tick(mayRest));
   }
 
   private void follow(JoinOutcome.Joined member) {
     later(() -> cluster.map().ifPresent(map -> replicas.startWanted(map, member)));
+  }
+
+  /** Runs {@code task} on the thread of the periodic ones, without waiting for a tick. */
+  public void soon(Runnable task) {
+    tasks.soon(task);
   }
 
   /** Runs {@code task} on the thread that starts and stops replicas. */
@@ -322,7 +329,7 @@ public final class NodeMembership implements AutoCloseable {
   private NodeReport report() {
     NodeIdentity self = data.current();
     return new NodeReport(
-        self.clusterId().orElseThrow(),
+        clusterId.orElseThrow(),
         self.name(),
         self.incarnation(),
         cluster.epoch(),

@@ -85,8 +85,8 @@ final class RecoveryNode implements Survivor, AutoCloseable {
                 data.path().resolve(ServerNode.RAFT),
                 tablets,
                 group -> ReplicaDiskSpace.AMPLE,
-                0,
-                new SharedBudget(0),
+                () -> 0,
+                new SharedBudget(() -> 0),
                 false),
             machines,
             new ClusterDirectory(),
@@ -128,7 +128,8 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         configured.proposals(),
         // One survivor's clock must not decide: the voters step time when the group serves again.
         Optional.empty(),
-        configured.snapshots());
+        configured.snapshots(),
+        false);
   }
 
   /** A node that has moved looks for the others where its configuration has them. */

@@ -1,12 +1,13 @@
 package io.raftwood.server.replica;
 
+import io.raftwood.concurrent.Ticks;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Tasks of one part of a node, until it is closed: one that fails ends the node. Thread-safe. */
 public final class NodeTasks implements AutoCloseable {
@@ -27,10 +28,22 @@ public final class NodeTasks implements AutoCloseable {
     this.endings = endings;
   }
 
-  /** Runs {@code task} now and {@code millis} after each run; it must not block. */
+  /** Runs {@code task} on the ticker, now and every {@code millis}; it must not block. */
   public void every(long millis, Runnable task) {
-    periodic.add(
-        runtime.ticker().scheduleWithFixedDelay(() -> run(task), 0, millis, TimeUnit.MILLISECONDS));
+    until(new CompletableFuture<>(), millis, task);
+  }
+
+  /** Like {@link #every}, until {@code end} completes. */
+  public void until(CompletableFuture<?> end, long millis, Runnable task) {
+    soon(task);
+    ScheduledFuture<?> ticks = Ticks.every(runtime.ticker(), millis, () -> run(task));
+    periodic.add(ticks);
+    end.thenRun(() -> ticks.cancel(false));
+  }
+
+  /** Runs {@code task} once on the ticker, without waiting for a tick. */
+  public void soon(Runnable task) {
+    run(runtime.ticker(), task);
   }
 
   /** Runs {@code task} on this thread, unless closed. */

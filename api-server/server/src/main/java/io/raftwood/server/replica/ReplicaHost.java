@@ -54,6 +54,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,6 +78,7 @@ public final class ReplicaHost
   private final Map<String, JRaftGroup> running = new ConcurrentHashMap<>();
   private final Map<String, List<Runnable>> followers = new HashMap<>();
   private final Set<String> quarantined = new ConcurrentSkipListSet<>();
+  private volatile Runnable onFirstLeadership = () -> {};
 
   /**
    * The storage and memory of the replicas.
@@ -92,7 +94,7 @@ public final class ReplicaHost
       Path raft,
       TabletStore tablets,
       Function<String, ReplicaDiskSpace> space,
-      long changeBytes,
+      LongSupplier changeBytes,
       SharedBudget eventBudget,
       boolean keepsHistory) {}
 
@@ -228,14 +230,19 @@ public final class ReplicaHost
             this::nodeName,
             faults,
             seeds);
-    run(spec, settings);
+    run(spec, group.equals(ClusterMap.META_GROUP) ? settings.resting() : settings);
     origin.ifPresent(seed -> SplitEvent.STARTED.log(seed.parent(), group));
+  }
+
+  /** Sets the short task that runs when a replica leads for the first time since its start. */
+  public void onFirstLeadership(Runnable task) {
+    onFirstLeadership = task;
   }
 
   /** A change ring for a replica that is about to start; the replicas share the budget equally. */
   public ChangeRing newRing() {
     // The meta group has no changes, so it is not counted.
-    return new ChangeRing(() -> disk.changeBytes() / Math.max(1, running.size() - 1));
+    return new ChangeRing(() -> disk.changeBytes().getAsLong() / Math.max(1, running.size() - 1));
   }
 
   public SharedBudget eventBudget() {
@@ -251,6 +258,7 @@ public final class ReplicaHost
       quarantined.remove(spec.group());
       JRaftGroup replica = new JRaftGroup(runtime, spec, itsSettings);
       running.put(spec.group(), replica);
+      replica.firstLeadership().thenRun(() -> onFirstLeadership.run());
       for (Runnable task : followers.getOrDefault(spec.group(), List.of())) {
         replica.onApplied(task);
         // The replica may have applied entries already.

@@ -186,7 +186,8 @@ public final class ConfigTranslation {
             raft.inFlightEntries(), fixed.proposals().fullEntryCommands(), raft.queueCommandsMax()),
         Optional.of(raft.timeStepMax()),
         new SnapshotSettings(
-            raft.snapshotRate(), storage.scrubInterval(), fixed.snapshots().stallTimeout()));
+            raft.snapshotRate(), storage.scrubInterval(), fixed.snapshots().stallTimeout()),
+        false);
   }
 
   /** The log of a cache group takes memory: a snapshot cuts it sooner. */
@@ -200,7 +201,8 @@ public final class ConfigTranslation {
         data.flushInterval(),
         data.proposals(),
         data.timeStepMax(),
-        data.snapshots().withoutLogRetention());
+        data.snapshots().withoutLogRetention(),
+        true);
   }
 
   public static RocksDbSettings storage(StorageConfig storage) {

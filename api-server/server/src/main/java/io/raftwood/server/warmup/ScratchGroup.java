@@ -97,7 +97,7 @@ final class ScratchGroup implements AutoCloseable {
   final GroupMachines machines =
       new GroupMachines(new TreeMetrics(new PrometheusRegistry()), holder -> false)
           .counting(cluster.crossings(), group -> true);
-  final SharedBudget eventBudget = new SharedBudget(MIB);
+  final SharedBudget eventBudget = new SharedBudget(() -> MIB);
 
   private final JRaftRuntime runtime;
   private final Path directory;

@@ -4,6 +4,7 @@ import io.raftwood.concurrent.Daemons;
 import io.raftwood.membership.report.WarmingNodes;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.client.port.PrivatePort;
@@ -43,6 +44,7 @@ public final class WarmUp implements AutoCloseable {
 
   private static final int CONNECTIONS_PER_PORT = 8;
   private static final int RESPONSE_MILLIS = 5_000;
+  private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration END_TIME = Duration.ofSeconds(5);
 
   private final String self;
@@ -52,9 +54,11 @@ public final class WarmUp implements AutoCloseable {
   private final JRaftRuntime runtime;
   private final List<Socket> sockets = new ArrayList<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
   private volatile Optional<ScratchGroup> scratch = Optional.empty();
   private volatile boolean begun;
   private volatile boolean enough;
+  private volatile Deadline pauseEnd = Deadline.after(Duration.ZERO);
 
   public WarmUp(ServerConfig config, JRaftRuntime runtime) {
     this.self = config.node().name();
@@ -64,10 +68,24 @@ public final class WarmUp implements AutoCloseable {
     this.runtime = runtime;
   }
 
-  /** Begins, on a thread of its own, once the node's ports are open. */
+  /**
+   * To be called once the node's ports are open. The warm-up runs on a thread of its own after
+   * {@link #release}, or when it has waited for as long as it may take.
+   */
   public void start(HttpEndpoint http) {
     begun = true;
+    released.completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS);
     Daemons.start("warm-up", () -> run(http));
+  }
+
+  /** Lets the warm-up begin after {@code delay}. */
+  public void release(Duration delay) {
+    released.completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Leaves the CPU to clients for {@code time} from now, which counts towards the limit. */
+  public void pause(Duration time) {
+    pauseEnd = Deadline.after(time);
   }
 
   /** Whether the warm-up is in progress, so that clients should prefer other nodes. */
@@ -86,6 +104,7 @@ public final class WarmUp implements AutoCloseable {
     // A node that was killed may have left scratch data.
     deleteScratchData();
     try {
+      released.join();
       if (isInProgress()) {
         exercise(http);
       }
@@ -104,6 +123,11 @@ public final class WarmUp implements AutoCloseable {
     // A disk that hangs must not keep the node from being ready.
     var unused =
         runtime.ticker().schedule(() -> enough = true, limit.toNanos(), TimeUnit.NANOSECONDS);
+    awaitTurn();
+    if (enough) {
+      LOG.info("warmed up by the requests of clients");
+      return;
+    }
     int responses = 0;
     int replies = 0;
     try (ScratchGroup group = new ScratchGroup(runtime, directory, this::fault);
@@ -124,6 +148,7 @@ public final class WarmUp implements AutoCloseable {
       for (int round = 0; !enough && round < ROUNDS; round++) {
         responses += httpClients.round();
         replies += redisClients.round();
+        awaitTurn();
       }
     }
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
@@ -132,6 +157,12 @@ public final class WarmUp implements AutoCloseable {
         responses,
         replies,
         millis);
+  }
+
+  private void awaitTurn() throws InterruptedException {
+    while (!pauseEnd.passed() && !enough) {
+      Thread.sleep(POLL);
+    }
   }
 
   /**
@@ -187,6 +218,7 @@ public final class WarmUp implements AutoCloseable {
   @Override
   public void close() {
     enough = true;
+    released.complete(null);
     if (begun) {
       ended.completeOnTimeout(null, END_TIME.toMillis(), TimeUnit.MILLISECONDS).join();
     }

@@ -56,6 +56,11 @@ public final class WarmUpStatus {
     return checks;
   }
 
+  /** Whether the node has called itself ready during its warm-up, as no other one was warm. */
+  public boolean isServing() {
+    return serving;
+  }
+
   /** A node can catch up before the first report reaches it: an unheard node may be warm. */
   private boolean isAnotherWarmNode(NodeRecord node) {
     return !node.name().equals(self)

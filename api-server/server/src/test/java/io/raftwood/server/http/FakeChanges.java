@@ -71,7 +71,7 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
             () -> Optional.of(map),
             group -> Optional.of(store.events()),
             alone,
-            new SharedBudget(0));
+            new SharedBudget(() -> 0));
     this.real =
         new NodeChanges(
             ChangeHosts.asWanted("n1"),

@@ -14,7 +14,11 @@ public final class CacheActivity {
   private static final int MARK_BITS = 17;
   private static final long MIX = 0x9e3779b97f4a7c15L;
 
-  private final AtomicLongArray marks;
+  private final int markCount;
+
+  /** Empty until the first hit: most nodes never have one. */
+  private volatile AtomicLongArray marks = new AtomicLongArray(0);
+
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
 
@@ -29,13 +33,16 @@ public final class CacheActivity {
    * @param markBits 0..24
    */
   public CacheActivity(int markBits) {
-    this.marks = new AtomicLongArray(1 << markBits);
+    this.markCount = 1 << markBits;
   }
 
   /** Records a read of {@code id}. */
   void read(int database, CacheId id, boolean found) {
     if (found) {
       hits.increment();
+      if (marks.length() < markCount) {
+        allocate();
+      }
       long mark = mark(database, id);
       marks.setOpaque(place(mark), mark);
     } else {
@@ -43,10 +50,16 @@ public final class CacheActivity {
     }
   }
 
+  private synchronized void allocate() {
+    if (marks.length() < markCount) {
+      marks = new AtomicLongArray(markCount);
+    }
+  }
+
   /** Tests and clears the mark that {@code id} was read. */
   boolean takeRead(int database, CacheId id) {
     long mark = mark(database, id);
-    boolean read = marks.getOpaque(place(mark)) == mark;
+    boolean read = marks.length() == markCount && marks.getOpaque(place(mark)) == mark;
     if (read) {
       marks.setOpaque(place(mark), 0);
     }
@@ -62,7 +75,7 @@ public final class CacheActivity {
   }
 
   private int place(long mark) {
-    return (int) (mark >>> 40) & marks.length() - 1;
+    return (int) (mark >>> 40) & markCount - 1;
   }
 
   /** Never 0, which means no mark. */

@@ -60,8 +60,13 @@ public final class CacheRegistrar {
     if (attempt.isPresent() && attempt.get().isDone()) {
       ClusterCommandReply reply = attempt.get().join();
       attempt = Optional.empty();
-      take(reply);
-    } else if (attempt.isEmpty() && !registered()) {
+      if (reply instanceof ClusterCommandReply.Decided decided) {
+        // The map, or the emptied memory, follows by the next tick.
+        take(decided.result());
+        return;
+      }
+    }
+    if (attempt.isEmpty() && !registered()) {
       attempt =
           Optional.of(
               commands.attempt(
@@ -72,9 +77,8 @@ public final class CacheRegistrar {
     }
   }
 
-  private void take(ClusterCommandReply reply) {
-    if (reply instanceof ClusterCommandReply.Decided decided
-        && decided.result() instanceof ClusterResult.Superseded superseded
+  private void take(ClusterResult result) {
+    if (result instanceof ClusterResult.Superseded superseded
         && !superseded.current().equals(self.incarnation())) {
       LOG.warn("the cache's memory was replaced by {}: it is emptied", superseded.current());
       refused.run();

@@ -68,7 +68,7 @@ public final class ControlLoops {
 
   /** Runs all its tasks on one thread. */
   public interface Scheduler {
-    /** Runs {@code task} now, and {@code millis} after each run. */
+    /** Runs {@code task} now, and every {@code millis}. */
     void every(long millis, Runnable task);
   }
 
@@ -114,9 +114,13 @@ public final class ControlLoops {
   private void followRule() {
     rules.expect();
     defaults.expect();
+    soon(rules::tick);
+    soon(defaults::tick);
+  }
+
+  private void soon(Runnable loop) {
     try {
-      host.ticker().execute(onceServed(rules::tick));
-      host.ticker().execute(onceServed(defaults::tick));
+      host.ticker().execute(onceServed(loop));
     } catch (RejectedExecutionException e) {
       // The node is stopping.
     }
@@ -157,6 +161,8 @@ public final class ControlLoops {
     var splits = new SplitDriver(directory, replicas, groups, meta, snapshot, report);
     var catchUp = new MapCatchUp(hello, directory, groups.board(), transport, clock);
     var retirement = new ReplicaRetirement(settings.self(), directory, groups, clock);
+    // A new cluster is not ready before its cache has begun.
+    directory.onChange(map -> soon(epochs::tick));
     scheduler.every(TICK_MILLIS, onceServed(placement::tick));
     scheduler.every(TICK_MILLIS, onceServed(departures::tick));
     scheduler.every(TICK_MILLIS, onceServed(epochs::tick));

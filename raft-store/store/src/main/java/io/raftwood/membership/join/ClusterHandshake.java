@@ -58,6 +58,7 @@ public final class ClusterHandshake {
   private Optional<Map<String, Long>> lastLogIndexes = Optional.empty();
   private Optional<CompletableFuture<ClusterCommandReply>> registration = Optional.empty();
   private Optional<Long> lastLogNanos = Optional.empty();
+  private volatile Runnable onNews = () -> {};
 
   /**
    * Prepares the handshake of the node whose identity {@code identities} keeps.
@@ -92,8 +93,9 @@ public final class ClusterHandshake {
     return outcome;
   }
 
-  /** Ticks on {@code scheduler} until the outcome is known. */
+  /** Ticks on {@code scheduler} until the outcome is known, and at once when a node has news. */
   public CompletableFuture<JoinOutcome> start(ScheduledExecutorService scheduler) {
+    onNews = () -> scheduler.execute(this::tick);
     ScheduledFuture<?> ticking =
         scheduler.scheduleWithFixedDelay(this::tick, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
     outcome.whenComplete((ended, failure) -> ticking.cancel(false));
@@ -172,13 +174,18 @@ public final class ClusterHandshake {
         .call(address, PeerMessageKind.HELLO, request, POLL_TIMEOUT)
         .thenApply(HelloCodec::decodeReply)
         .whenComplete((reply, failure) -> {
+          boolean news = false;
           if (failure == null) {
-            replies.put(name, reply);
+            HelloResponse before = replies.put(name, reply);
+            news = before == null || !before.identity().equals(reply.identity());
           } else {
             replies.remove(name);
             undecodable(name, failure);
           }
           outstanding.remove(name);
+          if (news) {
+            onNews.run();
+          }
         });
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Records this process start in the cluster map: the last line of defence against an old copy of a
  * data directory, when no other node remembered anything at the handshake. {@link #tick} about
- * every 500 ms on one thread until {@link #outcome} is complete.
+ * every 100 ms on one thread until {@link #outcome} is complete.
  */
 public final class StartRecorder {
   private final NodeIdentity identity;
@@ -21,7 +21,10 @@ public final class StartRecorder {
   private final Bytes keyPrefix;
   private final CompletableFuture<Optional<JoinOutcome.Refused>> outcome =
       new CompletableFuture<>();
-  private Optional<CompletableFuture<ClusterCommandReply>> attempt = Optional.empty();
+
+  /** Completes after its reply has been taken, which orders the uses of the fields below. */
+  private CompletableFuture<Void> attempt = CompletableFuture.completedFuture(null);
+
   private boolean maybeApplied;
   private int round;
 
@@ -45,23 +48,17 @@ public final class StartRecorder {
     return outcome;
   }
 
-  /** Handles a reply, or retries. */
+  /** Makes an attempt, unless one is under way. */
   public void tick() {
-    if (outcome.isDone()) {
-      return;
-    }
-    if (attempt.isEmpty()) {
+    if (attempt.isDone() && !outcome.isDone()) {
       attempt =
-          Optional.of(
-              commands.attempt(
+          commands
+              .attempt(
                   identity.clusterId().orElseThrow(),
                   new MembershipCommand.RecordStart(
                       identity.name(), identity.incarnation(), identity.starts()),
-                  Optional.of(keyPrefix.concat(new ByteWriter(4).u32(round).toBytes()))));
-    } else if (attempt.get().isDone()) {
-      ClusterCommandReply reply = attempt.get().join();
-      attempt = Optional.empty();
-      take(reply);
+                  Optional.of(keyPrefix.concat(new ByteWriter(4).u32(round).toBytes())))
+              .thenAccept(this::take);
     }
   }
 

@@ -6,6 +6,7 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ public final class ReportSender {
   private final Supplier<Map<String, NodeAddress>> others;
   private final PeerTransport transport;
   private final Set<String> outstanding = ConcurrentHashMap.newKeySet();
+  private Optional<NodeReport> justSent = Optional.empty();
 
   /**
    * Reports what {@code report} says.
@@ -40,10 +42,29 @@ public final class ReportSender {
     this.transport = transport;
   }
 
-  /** Reports once; skips nodes that have not replied to the last report yet. */
-  public void tick() {
+  /**
+   * Reports once; skips nodes that have not replied to the last report yet.
+   *
+   * @param mayRest whether every second report without news may be left out
+   */
+  public void tick(boolean mayRest) {
     NodeReport now = report.get();
     board.accept(now);
+    boolean rests = mayRest && justSent.filter(last -> !isNews(last, now)).isPresent();
+    justSent = rests ? Optional.empty() : Optional.of(now);
+    if (!rests) {
+      send(now);
+    }
+  }
+
+  /** The free bytes of a shared disk change all the time, and can wait. */
+  private static boolean isNews(NodeReport last, NodeReport now) {
+    return last.epoch() != now.epoch()
+        || !last.replicas().equals(now.replicas())
+        || last.figures().space() != now.figures().space();
+  }
+
+  private void send(NodeReport now) {
     Bytes encoded = NodeReportCodec.encode(now);
     others
         .get()

@@ -22,6 +22,11 @@ public final class ReportService implements PeerService {
   }
 
   @Override
+  public boolean isQuick(Bytes head) {
+    return true;
+  }
+
+  @Override
   public CompletableFuture<Bytes> serve(Bytes request) {
     return serve(Optional.empty(), request);
   }

@@ -22,7 +22,7 @@ public final class StatusBoard {
   /** The maximum age of a report that counts as current. */
   public static final Duration FRESH = NodeHealth.CURRENT;
 
-  /** Longer than two nodes' reports are ever apart while both of them report. */
+  /** Longer than two nodes' reports are ever apart while their replicas advance. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
 
   private final LongSupplier nanoClock;

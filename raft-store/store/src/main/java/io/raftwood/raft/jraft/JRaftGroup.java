@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.KeyListener;
+import io.raftwood.concurrent.Ticks;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -52,7 +53,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** One replica over a JRaft node. */
@@ -72,8 +72,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final SplitHousekeeping splits;
   private final ReplicaSnapshots snapshots;
   final StalledReplicators stalled;
+  private final boolean rests;
   private final JRaftNodeHandle handle;
   private final ScheduledFuture<?> ticking;
+  private final IdleTicks idle = new IdleTicks();
 
   /**
    * Opens the replica's state and starts it.
@@ -132,6 +134,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
                 new ReadIndexQueue(
                     group, System::nanoTime, lostAfter.toNanos(), source, returning));
     role.onApplied(reads::fill);
+    rests = settings.rests();
     control =
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
@@ -141,11 +144,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
     stalled = new StalledReplicators(group, node(), runtime.background(), proposals::nudge);
-    ticking =
-        runtime
-            .ticker()
-            .scheduleWithFixedDelay(
-                () -> tick(distance), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    ticking = Ticks.every(runtime.ticker(), TICK_MILLIS, () -> tick(distance));
   }
 
   private ReplicaSnapshots startSnapshots(JRaftRuntime runtime, JRaftGroupSettings settings) {
@@ -313,15 +312,21 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       if (node().givesWay()) {
         proposals.failWaiting(notLeader());
       }
-      distance.update(node());
       proposals.tick();
       reads.tick();
-      role.time().tick();
-      snapshots.tick();
-      housekeeping.run(this);
-      splits.run(this);
-      node().watchElections();
-      stalled.look(handle.durableIndex());
+      IdleTicks.Tick now = idle.next(state.applied().index(), leads());
+      if (rests && now == IdleTicks.Tick.STILL) {
+        announceCommit();
+      }
+      if (now != IdleTicks.Tick.SKIPPED) {
+        distance.update(node());
+        role.time().tick();
+        snapshots.tick();
+        housekeeping.run(this);
+        splits.run(this);
+        node().watchElections();
+        stalled.look(handle.durableIndex());
+      }
     } catch (RuntimeException e) {
       // JRaft throws if the replica was stopped during this tick.
       if (!ticking.isCancelled()) {
@@ -390,6 +395,16 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** Runs {@code task} on the apply thread after entries became visible; it must be short. */
   public void onApplied(Runnable task) {
     role.onApplied(task);
+  }
+
+  /** If this replica leads, tells the followers what is committed, without a heartbeat's delay. */
+  public void announceCommit() {
+    node().announce(state.applied().index());
+  }
+
+  /** Completes, on the apply thread, when this replica leads for the first time since its start. */
+  public CompletableFuture<Void> firstLeadership() {
+    return role.firstLeadership();
   }
 
   /**

@@ -21,6 +21,8 @@ import java.util.Optional;
  * @param timeStepMax the longest outage that replicated time steps over; empty if a leader is
  *     neither to step nor to store the lag
  * @param snapshots how they are copied and verified
+ * @param rests whether the group is idle in most clusters. Its leader then sends half as many
+ *     heartbeats, and announces the last commit of a burst instead
  */
 public record JRaftGroupSettings(
     Duration electionTimeout,
@@ -31,7 +33,8 @@ public record JRaftGroupSettings(
     Duration flushInterval,
     ProposalSettings proposals,
     Optional<Duration> timeStepMax,
-    SnapshotSettings snapshots) {
+    SnapshotSettings snapshots,
+    boolean rests) {
   /** A node's, unless it is configured otherwise. */
   public static final JRaftGroupSettings DEFAULT =
       new JRaftGroupSettings(
@@ -43,7 +46,8 @@ public record JRaftGroupSettings(
           Duration.ofSeconds(30),
           ProposalSettings.DEFAULT,
           Optional.of(Duration.ofDays(30)),
-          SnapshotSettings.DEFAULT);
+          SnapshotSettings.DEFAULT,
+          false);
 
   public JRaftGroupSettings {
     if (electionTimeout.toMillis() < 100) {
@@ -68,6 +72,22 @@ public record JRaftGroupSettings(
         flushInterval,
         other,
         timeStepMax,
-        snapshots);
+        snapshots,
+        rests);
+  }
+
+  /** These settings for a group that {@link #rests}. */
+  public JRaftGroupSettings resting() {
+    return new JRaftGroupSettings(
+        electionTimeout,
+        snapshotInterval,
+        snapshotLogMargin,
+        snapshotLogBytes,
+        catchUpMargin,
+        flushInterval,
+        proposals,
+        timeStepMax,
+        snapshots,
+        true);
   }
 }

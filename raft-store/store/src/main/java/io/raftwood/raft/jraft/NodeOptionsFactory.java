@@ -28,6 +28,9 @@ import java.util.function.Consumer;
 
 /** JRaft's options: a synced log, bounded memory, timers that all groups of the node share. */
 final class NodeOptionsFactory {
+  /** Within an election timeout. */
+  private static final int HEARTBEATS = 10;
+
   private static final int DISRUPTOR_SLOTS = 1024;
   private static final long LOG_BYTES_IN_MEMORY = 64L << 20;
 
@@ -114,6 +117,7 @@ final class NodeOptionsFactory {
     options.setEnableMetrics(false);
     options.setServiceFactory(new StorageFactory(spec));
     options.setRaftOptions(raftOptions());
+    options.getRaftOptions().setElectionHeartbeatFactor(HEARTBEATS / (settings.rests() ? 2 : 1));
     shareTimers(options);
     return options;
   }

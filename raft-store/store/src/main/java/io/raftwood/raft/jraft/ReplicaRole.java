@@ -30,6 +30,7 @@ final class ReplicaRole {
   private volatile long term;
   private volatile boolean faulted;
   private final List<Runnable> onApplied = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Void> firstLeadership = new CompletableFuture<>();
   private volatile CompletableFuture<Void> leadershipEnd = CompletableFuture.completedFuture(null);
 
   ReplicaRole(ReplicaSpec spec, ReplicaState state, ClusterClock clock, TimeKeeper time) {
@@ -62,6 +63,10 @@ final class ReplicaRole {
   /** Completes, on the apply thread, when the present leadership ends; complete without one. */
   CompletableFuture<Void> leadershipEnd() {
     return leadershipEnd.copy();
+  }
+
+  CompletableFuture<Void> firstLeadership() {
+    return firstLeadership.copy();
   }
 
   AtomicLong bytesSinceSnapshot() {
@@ -110,6 +115,7 @@ final class ReplicaRole {
     leaderTerm = newTerm;
     LOG.info("{}: became leader in term {}", spec.group(), newTerm);
     time.leaderStarted();
+    firstLeadership.complete(null);
   }
 
   void leaderStopped() {

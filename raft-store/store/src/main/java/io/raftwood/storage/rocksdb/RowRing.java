@@ -51,10 +51,13 @@ final class RowRing {
   /** Largest row that is kept, key and value: a few large ones must not drive out thousands. */
   static final int ROW_BYTES_MAX = PIECE_BYTES / 4;
 
+  /** The places of every ring that has never had a row. Nothing writes to it. */
+  private static final int[] NO_PLACES = new int[PLACES];
+
   private final StampedLock lock = new StampedLock();
 
   /** Where the row of each place begins, counted from 1, below its {@link #tag}; 0 without one. */
-  private final int[] places = new int[PLACES];
+  private int[] places = NO_PLACES;
 
   /** Of equal length, each made when those before it are full. */
   private final byte[][] pieces;
@@ -136,6 +139,9 @@ final class RowRing {
   }
 
   private void replace(int first, long owner, Bytes key, Optional<Bytes> value) {
+    if (places == NO_PLACES) {
+      places = new int[PLACES];
+    }
     int bytes = key.length() + (value.isPresent() ? value.get().length() : 0);
     int place = choose(first, owner, key);
     int at = start(place);

@@ -27,7 +27,8 @@ class AuditSnapshotsIT {
             usual.flushInterval(),
             usual.proposals(),
             usual.timeStepMax(),
-            usual.snapshots());
+            usual.snapshots(),
+            false);
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, eager)) {
       int leader = cluster.awaitLeader();
       JRaftGroup verified = cluster.replica(leader);

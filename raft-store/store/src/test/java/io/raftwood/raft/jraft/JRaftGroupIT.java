@@ -60,7 +60,8 @@ class JRaftGroupIT {
         Duration.ofSeconds(30),
         ProposalSettings.DEFAULT,
         timeStepMax,
-        JRaftGroupSettings.DEFAULT.snapshots());
+        JRaftGroupSettings.DEFAULT.snapshots(),
+        false);
   }
 
   @Test

@@ -129,7 +129,8 @@ class LargeGroupModelTest {
             NEVER,
             ProposalSettings.DEFAULT,
             Optional.empty(),
-            new SnapshotSettings(350 << 10, scrubInterval, Optional.of(stallTimeout))));
+            new SnapshotSettings(350 << 10, scrubInterval, Optional.of(stallTimeout)),
+            false));
   }
 
   private static int beginCopy(InProcessCluster cluster, int leader) {

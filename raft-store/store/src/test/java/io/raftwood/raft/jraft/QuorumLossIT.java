@@ -174,7 +174,8 @@ class QuorumLossIT {
             Duration.ofSeconds(30),
             proposals,
             JRaftGroupSettings.DEFAULT.timeStepMax(),
-            JRaftGroupSettings.DEFAULT.snapshots());
+            JRaftGroupSettings.DEFAULT.snapshots(),
+            false);
     return new InProcessCluster(directory, 3, settings);
   }
 

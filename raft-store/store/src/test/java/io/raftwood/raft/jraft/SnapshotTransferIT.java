@@ -172,7 +172,8 @@ class SnapshotTransferIT {
             SETTINGS.flushInterval(),
             SETTINGS.proposals(),
             SETTINGS.timeStepMax(),
-            SETTINGS.snapshots());
+            SETTINGS.snapshots(),
+            false);
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, frequent)) {
       int leader = cluster.awaitLeader();
       int follower = (leader + 1) % 3;

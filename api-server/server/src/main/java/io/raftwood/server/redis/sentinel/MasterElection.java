@@ -182,6 +182,18 @@ public final class MasterElection implements PeerService {
     return CompletableFuture.completedFuture(Bytes.EMPTY);
   }
 
+  /** Takes a report that {@code node} sent {@code age} ago for a repetition of its last hello. */
+  public synchronized void reported(String node, Duration age) {
+    long nanos = nanoClock.getAsLong() - age.toNanos();
+    heard.computeIfPresent(
+        node, (name, last) -> nanos - last.nanos() > 0 ? new Heard(last.hello(), nanos) : last);
+  }
+
+  /** The last hello of {@code node}. */
+  public synchronized Optional<Hello> helloOf(String node) {
+    return Optional.ofNullable(heard.get(node)).map(Heard::hello);
+  }
+
   @Override
   public boolean isQuick(Bytes head) {
     return true;

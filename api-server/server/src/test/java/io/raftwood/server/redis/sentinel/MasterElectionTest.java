@@ -93,6 +93,20 @@ class MasterElectionTest {
   }
 
   @Test
+  void reportsStandInForHellosUntilTheyEnd() {
+    leader = "n1";
+    isolated.add("n2");
+    for (int second = 0; second < 10; second++) {
+      nodes.get("n1").reported("n2", Duration.ofMillis(400));
+      pass(1);
+    }
+    assertThat(at("n1").orElseThrow().master().node()).isEqualTo("n2");
+
+    pass(2);
+    assertThat(at("n1").orElseThrow().master().node()).isEqualTo("n1");
+  }
+
+  @Test
   void eachNodeListsTheOthers() {
     Topology topology = at("n1").orElseThrow();
     assertThat(topology.replicas())
