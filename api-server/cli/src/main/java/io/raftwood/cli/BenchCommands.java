@@ -2,6 +2,7 @@ package io.raftwood.cli;
 
 import io.raftwood.bench.compare.ColdCommand;
 import io.raftwood.bench.compare.CompareCommand;
+import io.raftwood.bench.compare.FootprintCommand;
 import io.raftwood.bench.compare.SettleCommand;
 import io.raftwood.bench.load.LoadCommand;
 import io.raftwood.bench.scale.ScaleCommand;
@@ -11,6 +12,7 @@ import io.raftwood.bench.torture.TortureCommand;
 import io.raftwood.bench.watch.WatchCommand;
 import io.raftwood.cli.client.Encryption;
 import io.raftwood.cli.node.CliContext;
+import io.raftwood.cli.node.NodeLaunch;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -25,6 +27,7 @@ record BenchCommands(CliContext context) {
     return new CommandLine(new LoadCommand(Encryption::contextOf))
         .addSubcommand(new CompareCommand(tls))
         .addSubcommand(new ColdCommand())
+        .addSubcommand(new FootprintCommand())
         .addSubcommand(new SettleCommand())
         .addSubcommand(new ScaleCommand())
         .addSubcommand(new SweepCommand())
@@ -36,6 +39,6 @@ record BenchCommands(CliContext context) {
   }
 
   private List<String> process(List<String> jvmFlags, List<String> arguments) {
-    return context.launch().get().with(jvmFlags).command(arguments);
+    return NodeLaunch.inOwnSession(context.launch().get().with(jvmFlags).command(arguments));
   }
 }

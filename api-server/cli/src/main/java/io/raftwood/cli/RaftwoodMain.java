@@ -66,7 +66,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "",
       "Exit codes: 0 ok, 1 failed, 2 usage, 3 unavailable; kv and tree have more.",
       "Variables: NO_COLOR, RAFTWOOD_HEAP (512m), RAFTWOOD_JAVA_OPTS, RAFTWOOD_ENDPOINTS,",
-      "RAFTWOOD_USER, RAFTWOOD_PASSWORD."
+      "RAFTWOOD_CLASS_DATA, RAFTWOOD_USER, RAFTWOOD_PASSWORD."
     })
 public final class RaftwoodMain implements Runnable {
   /** The top-level commands, in the order of the help. */

@@ -1,5 +1,6 @@
 package io.raftwood.cli;
 
+import io.raftwood.cli.node.BackgroundClassData;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
 import io.raftwood.server.config.LoadedConfig;
@@ -44,6 +45,7 @@ final class ServerCommand implements Callable<Integer> {
     LoadedConfig config = options.load(context.environment());
     Logging.configure(config.config().log());
     Logging.reopenOnHangup();
+    BackgroundClassData.startIfWanted();
     return context.runner().run(config);
   }
 }

@@ -268,6 +268,24 @@ class LauncherTest {
   }
 
   @Test
+  void onlyANodeWithoutClassDataAndWithoutAMemoryLimitIsToMakeSome() throws IOException {
+    String calls =
+        """
+        export RAFTWOOD_JAVA_OPTS=-XshowSettings:properties
+        asked() { env "${@:2}" bash raftwood "$1" x 2>&1 | sed -n 's/.*class-data.file = //p' | grep -c .; }
+        asked dev; asked server; asked admin
+        asked server RAFTWOOD_MEMORY_LIMIT=8Gi; asked dev RAFTWOOD_CLASS_DATA=manual
+        automatic=$(bash raftwood dev x 2>&1 | sed -n 's/.*class-data.file = //p')
+        for file in "$automatic" raftwood.jsa; do
+          touch "$file"; asked dev
+          touch -t 200001010000 "$file"; asked dev
+        done
+        """;
+
+    assertThat(String.join("", said(calls).lines().toList())).isEqualTo("110" + "00" + "0101");
+  }
+
+  @Test
   void flightRecorderSamplesANodeThatHandlesSigusr2() throws IOException {
     assertThat(said("bash raftwood server profile")).contains("got a sample");
   }
@@ -279,6 +297,7 @@ class LauncherTest {
             .directory(directory.toFile())
             .redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().remove("RAFTWOOD_CLASS_DATA");
     Process process = builder.start();
     process.getOutputStream().close();
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -86,7 +86,7 @@ public final class DevCommand implements Runnable {
   @Option(names = "--fresh", description = "Delete the cluster in the directory first.")
   private boolean fresh;
 
-  @Option(names = "--detach", description = "Return when the cluster is ready and warmed up.")
+  @Option(names = "--detach", description = "Return when the cluster is ready.")
   private boolean detach;
 
   @Option(
@@ -129,7 +129,7 @@ public final class DevCommand implements Runnable {
   }
 
   private void run(DevCluster cluster, PortClaims claims) {
-    DevProcesses processes = new DevProcesses(context.launch().get());
+    DevProcesses processes = DevProcesses.detached(context.launch().get());
     StopOnExit stopOnExit = new StopOnExit(cluster.nodes(), err());
     boolean left = false;
     try {
@@ -207,7 +207,7 @@ public final class DevCommand implements Runnable {
         some.stream().filter(node -> DevProcesses.running(node).isEmpty()).toList();
     DevProcesses.requireFreePorts(down, () -> "; a node keeps its ports.");
     List<DevNode> awaited = down.isEmpty() ? some : down;
-    startAll(awaited, new DevProcesses(context.launch().get()));
+    startAll(awaited, DevProcesses.detached(context.launch().get()));
     awaited.forEach(
         node -> out().println(node.name() + " is ready on http://" + node.node().http()));
   }

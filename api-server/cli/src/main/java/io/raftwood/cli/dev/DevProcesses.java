@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -29,10 +30,28 @@ final class DevProcesses {
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-  private final NodeLaunch launch;
+  /**
+   * Class data at its own addresses is not relocated, so the nodes share its pages. Predictable
+   * addresses help an attacker, and so are only for a cluster on loopback.
+   */
+  private static final List<String> FIXED_ADDRESSES =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
-  DevProcesses(NodeLaunch launch) {
-    this.launch = launch;
+  private final Function<Path, List<String>> command;
+
+  private DevProcesses(Function<Path, List<String>> command) {
+    this.command = command;
+  }
+
+  /** Starts nodes that can outlive this process and its terminal. */
+  static DevProcesses detached(NodeLaunch launch) {
+    return new DevProcesses(
+        file -> NodeLaunch.inOwnSession(launch.with(FIXED_ADDRESSES).command(file)));
+  }
+
+  /** Starts nodes in the session of this process, whose signals and share of the CPU they get. */
+  static DevProcesses attached(NodeLaunch launch) {
+    return new DevProcesses(launch::command);
   }
 
   /** The node's process, if it runs. */
@@ -113,7 +132,7 @@ final class DevProcesses {
 
   /** Starts the node's process and writes its pid file. */
   Process start(DevNode node) {
-    ProcessBuilder builder = new ProcessBuilder(launch.command(node.configFile()));
+    ProcessBuilder builder = new ProcessBuilder(command.apply(node.configFile()));
     builder.environment().keySet().removeAll(DevCluster.ownedVariables());
     builder.environment().putIfAbsent(ClusterConfig.FOUNDING_WAIT.variable(), "0s");
     builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Starts nodes and waits until each is ready and warmed up, or reports why it is not. */
+/** Starts nodes and waits until each is ready, or reports why it is not. */
 final class ReadyWait {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
@@ -106,12 +106,9 @@ final class ReadyWait {
     try {
       String endpoint = node.node().http().toString();
       ApiResponse response = client.get(endpoint, "/readyz", ASK_TIMEOUT);
-      if (response.status() != 200) {
-        return Optional.of(response.text().strip().replace("\n", "; "));
-      }
-      // In a new cluster nodes are ready while they warm up, so check the warm-up too.
-      String checks = client.get(endpoint, "/readyz?verbose", ASK_TIMEOUT).text();
-      return checks.lines().filter(line -> line.startsWith("[+]warm-up")).findFirst();
+      return response.status() == 200
+          ? Optional.empty()
+          : Optional.of(response.text().strip().replace("\n", "; "));
     } catch (IOException e) {
       return Optional.of("nothing (no response on its HTTP port)");
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine;
  * <p>With a second node, each leads one of two data groups and follows in the other, so the
  * recorded node runs the code of both roles.
  */
-final class TrainingRun implements AutoCloseable {
+final class TrainingRun {
   private static final int NODES = 2;
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration RESPONSE = Duration.ofSeconds(20);
@@ -55,7 +55,7 @@ final class TrainingRun implements AutoCloseable {
     cluster.nodes().forEach(node -> redisPorts.put(node.name(), redisPort + redisPorts.size()));
   }
 
-  /** A run that keeps its files in {@code directory} until it is closed. */
+  /** A run that keeps its files in {@code directory}. */
   static TrainingRun in(Path directory) throws IOException {
     int port = FreePorts.consecutive(3 * NODES);
     return new TrainingRun(
@@ -79,8 +79,8 @@ final class TrainingRun implements AutoCloseable {
     NodeClient client = new NodeClient();
     ReadyWait wait = new ReadyWait(client, err, false);
     try {
-      wait.start(first, new DevProcesses(recorded));
-      wait.start(cluster.nodes().getLast(), new DevProcesses(other));
+      wait.start(first, DevProcesses.attached(recorded));
+      wait.start(cluster.nodes().getLast(), DevProcesses.attached(other));
       wait.await(LIMIT);
       for (ApiRequest request : REQUESTS) {
         client.send(first.node().http().toString(), request, RESPONSE);
@@ -149,11 +149,5 @@ final class TrainingRun implements AutoCloseable {
       err.println(
           "warning: no request of the training load succeeded with " + String.join(" ", options));
     }
-  }
-
-  /** Deletes the nodes' files. */
-  @Override
-  public void close() {
-    cluster.delete();
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How the development cluster starts a node's process.
@@ -98,25 +99,28 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
     return flags;
   }
 
-  /**
-   * The command line of a node. It uses setsid if available, so that Ctrl-C reaches only this
-   * process, which stops the nodes gracefully, and so that detached nodes outlive the terminal.
-   */
+  /** The command line of a node. */
   public List<String> command(Path configFile) {
     return command(List.of("server", "--config", configFile.toString()));
   }
 
   /** Like {@link #command(Path)}, but with arbitrary {@code arguments}. */
   public List<String> command(List<String> arguments) {
-    List<String> command = new ArrayList<>();
-    if (SETSID.toFile().canExecute()) {
-      command.add(SETSID.toString());
-    }
-    command.add(java());
+    List<String> command = new ArrayList<>(List.of(java()));
     command.addAll(jvmFlags);
     command.addAll(List.of("-cp", classPath, mainClass));
     command.addAll(arguments);
     return command;
+  }
+
+  /**
+   * Runs {@code command} by setsid if available, so that Ctrl-C reaches only this process, which
+   * stops the other gracefully, and so that a detached one outlives the terminal.
+   */
+  public static List<String> inOwnSession(List<String> command) {
+    return SETSID.toFile().canExecute()
+        ? Stream.concat(Stream.of(SETSID.toString()), command.stream()).toList()
+        : command;
   }
 
   private static String java() {

@@ -142,7 +142,7 @@ class DevCommandIT {
     DevNode node = DevCluster.open(dir).orElseThrow().nodes().get(0);
     StringWriter progress = new StringWriter();
     ReadyWait wait = new ReadyWait(new NodeClient(), new PrintWriter(progress), false);
-    wait.start(node, new DevProcesses(CliRun.fakeNodes()));
+    wait.start(node, DevProcesses.detached(CliRun.fakeNodes()));
     String pid = Files.readString(node.pidFile());
     Files.delete(node.pidFile());
     try {

@@ -32,6 +32,14 @@ class BenchCommandsIT {
   }
 
   @Test
+  void aFootprintHasTheMemoryAndTheCpuTimeOfEachPhase() throws Exception {
+    assertThat(run("footprint", RATE, "--without-etcd", "--duration=3s"))
+        .containsPattern("memory when idle again, MiB +[1-9]\\d\\d")
+        .containsPattern("ms a second +[1-9]")
+        .containsPattern("failed puts +0\\.0");
+  }
+
+  @Test
   void eachNodeIsRestartedInItsTurn() throws Exception {
     assertThat(run("cold", RATE, "--restart", "--duration=1s", "-o", "json"))
         .containsSubsequence("seconds_us", "n1 stops", "n1 is ready", "n2 stops", "n3 is ready");

@@ -111,6 +111,7 @@ class TutorialIT {
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("RAFTWOOD_JAVA_OPTS", PackagedProgram.QUICK_COMPILER);
     environment.put(PackagedProgram.WARM_UP, "0s");
+    environment.put("RAFTWOOD_CLASS_DATA", "manual");
     // Without the optimizing compiler, each first login would take seconds.
     environment.put("RAFTWOOD_AUTH_ITERATIONS", "1000");
     // Its files would stay behind in /dev/shm.
