@@ -3,6 +3,7 @@ package io.raftwood.cli;
 import io.raftwood.cli.node.BackgroundClassData;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
+import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.log.Logging;
 import java.security.Security;
@@ -45,6 +46,7 @@ final class ServerCommand implements Callable<Integer> {
     LoadedConfig config = options.load(context.environment());
     Logging.configure(config.config().log());
     Logging.reopenOnHangup();
+    NodeLaunch.endWithOwner();
     BackgroundClassData.startIfWanted();
     return context.runner().run(config);
   }

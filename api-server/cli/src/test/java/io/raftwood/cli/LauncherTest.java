@@ -286,6 +286,26 @@ class LauncherTest {
   }
 
   @Test
+  void classDataGivesWayToTheOptionsOfTheUser() throws IOException {
+    assertThat(said("touch raftwood.jsa; JAVA_TOOL_OPTIONS=-Xshare:off bash raftwood server ."))
+        .endsWith("server true");
+  }
+
+  @Test
+  void aRunInTheBackgroundDeletesOnlyWhatEarlierOnesHaveLeft() throws IOException {
+    String calls =
+        """
+        mkdir raftwood-auto-25.jsa.123 raftwood-auto-backups
+        touch raftwood-auto-25.jsa raftwood.jsa
+        bash raftwood class-data --background >/dev/null 2>&1
+        ls -d raftwood?*
+        """;
+
+    assertThat(said(calls).lines())
+        .containsExactlyInAnyOrder("raftwood-auto-backups", "raftwood.jsa");
+  }
+
+  @Test
   void flightRecorderSamplesANodeThatHandlesSigusr2() throws IOException {
     assertThat(said("bash raftwood server profile")).contains("got a sample");
   }

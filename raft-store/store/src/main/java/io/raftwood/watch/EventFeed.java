@@ -29,6 +29,11 @@ public interface EventFeed {
       }
 
       @Override
+      public void expectReplay() {
+        events.noteReader();
+      }
+
+      @Override
       public CompletableFuture<Boolean> replay(
           Moment from, Moment to, ChangeFilter filter, Consumer<KeyEvent> reader, Deadline end) {
         return new EventReplay(events, filter, reader, end).between(from, to);
@@ -38,6 +43,9 @@ public interface EventFeed {
 
   /** The state of {@code group} after {@code revision}. */
   record Moment(String group, long revision) {}
+
+  /** Says that the events from now on may be {@linkplain #replay replayed}, and so must be kept. */
+  default void expectReplay() {}
 
   /**
    * Gives {@code reader} the events of keys that pass {@code filter} between two moments, whose

@@ -132,9 +132,13 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return ring;
   }
 
-  /** Sets the task that runs before each watcher begins. It must not block. */
+  /** Sets the task that runs before each reader begins. It must not block. */
   public void onWatch(Runnable task) {
     onWatch = task;
+  }
+
+  void noteReader() {
+    onWatch.run();
   }
 
   /** Where watchers are woken. */
@@ -322,7 +326,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   @Override
   public Watcher watch(ChangeFilter filter, Runnable wake) {
-    onWatch.run();
+    noteReader();
     boolean first = !waker.isWatched();
     if (first) {
       known = groups(kind.all());

@@ -49,9 +49,9 @@ final class DevProcesses {
         file -> NodeLaunch.inOwnSession(launch.with(FIXED_ADDRESSES).command(file)));
   }
 
-  /** Starts nodes in the session of this process, whose signals and share of the CPU they get. */
+  /** Starts nodes that end with this process, and get its signals and its share of the CPU. */
   static DevProcesses attached(NodeLaunch launch) {
-    return new DevProcesses(launch::command);
+    return new DevProcesses(launch.owned()::command);
   }
 
   /** The node's process, if it runs. */

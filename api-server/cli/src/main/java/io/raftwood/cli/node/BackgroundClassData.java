@@ -35,6 +35,9 @@ public record BackgroundClassData(Path launcher, Path file) {
   /** The run takes up to 1 GiB beside the nodes. */
   private static final long MEMORY_MIN = 3L << 30;
 
+  /** It writes a few hundred MiB, often to the disk of the node's data. */
+  private static final long DISK_MIN = 4L << 30;
+
   /** They can name agents, ports and files that belong to this node. */
   private static final Set<String> JAVA_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -56,7 +59,8 @@ public record BackgroundClassData(Path launcher, Path file) {
       Thread.sleep(DELAY);
       long usable =
           ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-      if (hasMemory(command, usable, machineBytes())) {
+      if (hasMemory(command, usable, machineBytes())
+          && Files.getFileStore(file.getParent()).getUsableSpace() >= DISK_MIN) {
         run();
       }
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   private static final Path SETSID = Path.of("/usr/bin/setsid");
   private static final Pattern BENCH_JAR = Pattern.compile("/(bench|HdrHistogram)-[^/]*\\.jar$");
   private static final String USE_CLASS_DATA = "-XX:SharedArchiveFile=";
+  private static final String OWNER = "raftwood.owner";
   private static final String CLASS_DATA_LOG = "-Xlog:cds";
 
   /** Also uses the JIT's method profiles in it, with which a new node is soon at full speed. */
@@ -69,6 +71,22 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
     List<String> flags = new ArrayList<>(jvmFlags);
     flags.addAll(more);
     return new NodeLaunch(flags, classPath, mainClass);
+  }
+
+  /** A copy whose node {@linkplain #endWithOwner ends} with this process, however that ends. */
+  public NodeLaunch owned() {
+    return with(List.of("-D" + OWNER + "=" + ProcessHandle.current().pid()));
+  }
+
+  /** If this process was launched as {@link #owned}, has it halt when its owner is gone. */
+  public static void endWithOwner() {
+    Long owner = Long.getLong(OWNER);
+    if (owner != null) {
+      ProcessHandle.of(owner)
+          .map(ProcessHandle::onExit)
+          .orElseGet(() -> CompletableFuture.completedFuture(null))
+          .thenRun(() -> Runtime.getRuntime().halt(1));
+    }
   }
 
   /** A copy whose JVM writes the input of {@link #classDataCommand} to {@code record}. */

@@ -3,6 +3,8 @@ package io.raftwood.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
+import io.raftwood.bench.client.RespClient;
+import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.PlainHttp;
 import io.raftwood.it.ProcessCluster;
@@ -29,7 +31,7 @@ class FirstWatchIT {
   @TempDir Path directory;
 
   @Test
-  void aWatcherWhoseNodeDiesResumesAtAnother() throws IOException {
+  void aWatcherWhoseNodeDiesResumesAtAnother() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(ClusterSpec.calm(), directory)) {
       PlainHttp http = new PlainHttp(cluster);
       int leader = cluster.awaitLeader(GROUP);
@@ -46,6 +48,21 @@ class FirstWatchIT {
       assertThat(versions(cluster.node(other).httpPort(), target))
           .isEqualTo(IntStream.rangeClosed(1, CHANGES).boxed().toList());
       assertThat(List.of(kept(http, leader), kept(http, other))).allMatch(all -> all >= CHANGES);
+    }
+  }
+
+  @Test
+  void theWatchOfAMissingRedisKeyCountsAsAWatcher() throws Exception {
+    int port = FreePorts.take(1).getFirst();
+    ClusterSpec spec = ClusterSpec.calm().withNodes(1).with("redis.port", Integer.toString(port));
+    try (ProcessCluster cluster = ProcessCluster.start(spec, directory);
+        RespClient redis = new RespClient(port)) {
+      assertThat(redis.ask("WATCH", "missing")).contains("OK");
+
+      PlainHttp http = new PlainHttp(cluster);
+      change(http, 0, "other", 10_000);
+
+      assertThat(kept(http, 0)).isGreaterThanOrEqualTo(10_000);
     }
   }
 

@@ -75,6 +75,14 @@ class ClassDataIT {
       assertThat(automatic()).isEmpty();
 
       dev(start);
+      Await.until("the training has begun", LIMIT, () -> trainees().size() == 3, this::logs);
+      trainees().stream()
+          .filter(pid -> text(Path.of("/proc/" + pid + "/cmdline")).contains("--background"))
+          .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+      Await.until("its nodes end with a run that is killed", LIMIT, () -> trainees().isEmpty());
+      dev("stop");
+
+      dev(start);
       Await.until("it is made", LIMIT, () -> logs().contains("the class data is made"), this::logs);
       dev("stop");
       dev(start);

@@ -86,6 +86,7 @@ public final class MissingKeys {
 
   /** Opens a watch of {@code key}, which was found missing after {@code since} had been taken. */
   public Watch watch(Watched key, Moment since) {
+    events.expectReplay();
     Watch watch = new Watch(key, since);
     open.add(watch);
     scheduleRound();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -19,12 +20,18 @@ import java.util.function.Supplier;
 public final class ReportSender {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  /** Shorter by the tick that a rest takes, so that the next report is still in time. */
+  private static final Duration RESTING_TIMEOUT = Duration.ofMillis(1500);
+
   private final Supplier<NodeReport> report;
   private final StatusBoard board;
   private final Supplier<Map<String, NodeAddress>> others;
   private final PeerTransport transport;
   private final Set<String> outstanding = ConcurrentHashMap.newKeySet();
   private Optional<NodeReport> justSent = Optional.empty();
+
+  /** Whether some node has been skipped, or has failed to reply, since the last tick. */
+  private final AtomicBoolean missed = new AtomicBoolean();
 
   /**
    * Reports what {@code report} says.
@@ -50,10 +57,11 @@ public final class ReportSender {
   public void tick(boolean mayRest) {
     NodeReport now = report.get();
     board.accept(now);
-    boolean rests = mayRest && justSent.filter(last -> !isNews(last, now)).isPresent();
+    boolean allHaveIt = outstanding.isEmpty() && !missed.getAndSet(false);
+    boolean rests = mayRest && allHaveIt && justSent.filter(last -> !isNews(last, now)).isPresent();
     justSent = rests ? Optional.empty() : Optional.of(now);
     if (!rests) {
-      send(now);
+      send(now, mayRest ? RESTING_TIMEOUT : TIMEOUT);
     }
   }
 
@@ -64,15 +72,20 @@ public final class ReportSender {
         || last.figures().space() != now.figures().space();
   }
 
-  private void send(NodeReport now) {
+  private void send(NodeReport now, Duration timeout) {
     Bytes encoded = NodeReportCodec.encode(now);
     others
         .get()
         .forEach((name, address) -> {
           if (outstanding.add(name)) {
             transport
-                .call(address, PeerMessageKind.REPORT, encoded, TIMEOUT)
-                .whenComplete((reply, failure) -> outstanding.remove(name));
+                .call(address, PeerMessageKind.REPORT, encoded, timeout)
+                .whenComplete((reply, failure) -> {
+                  missed.compareAndSet(false, failure != null);
+                  outstanding.remove(name);
+                });
+          } else {
+            missed.set(true);
           }
         });
   }

@@ -14,6 +14,7 @@ class ReportSenderTest {
   private static final String ID = "a".repeat(32);
 
   private final List<Long> sent = new ArrayList<>();
+  private CompletableFuture<Bytes> reply = CompletableFuture.completedFuture(Bytes.EMPTY);
   private long epoch;
   private final ReportSender sender =
       new ReportSender(
@@ -22,7 +23,7 @@ class ReportSenderTest {
           () -> Map.of("n2", new NodeAddress("n2", 1)),
           (to, kind, request, timeout) -> {
             sent.add(NodeReportCodec.decode(request).epoch());
-            return CompletableFuture.completedFuture(Bytes.EMPTY);
+            return reply;
           });
 
   @Test
@@ -30,6 +31,17 @@ class ReportSenderTest {
     tickAt(true, 1, 1, 1, 1, 1, 2, 3, 3, 4);
 
     assertThat(sent).containsExactly(1L, 1L, 1L, 2L, 3L, 4L);
+  }
+
+  @Test
+  void noneIsLeftOutAfterOneThatWasLost() {
+    reply = new CompletableFuture<>();
+    tickAt(true, 1, 1, 1);
+    reply.completeExceptionally(new IllegalStateException("timed out"));
+
+    tickAt(true, 1, 1);
+
+    assertThat(sent).hasSize(3);
   }
 
   @Test
