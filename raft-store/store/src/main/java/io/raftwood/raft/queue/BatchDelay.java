@@ -21,6 +21,12 @@ public final class BatchDelay {
   /** The time for a client to read a reply and send again, and for this node to read that. */
   private static final long NANOS_PER_REQUEST = 50_000;
 
+  /**
+   * Fewer requests than this mean a modest load, with CPU time to spare. A long wait for strangers
+   * would add a quarter to their latency, and save a twentieth of the CPU time.
+   */
+  private static final int FEW = 12;
+
   private static final int TRUST_MAX = 8;
   private static final int TRUST_AT_FIRST = 4;
   private static final int TRUST_LOST = 2;
@@ -122,7 +128,7 @@ public final class BatchDelay {
       untilNanos = now + Math.min(nanosMax, 2 * journey + there * NANOS_PER_REQUEST);
     } else {
       expected = waitsForStrangers ? there - there / 8 : 0;
-      untilNanos = now + Math.min(nanosMax, journey);
+      untilNanos = now + Math.min(nanosMax, there < FEW ? journey / 2 : journey);
     }
     alarm.expect(waiting ? untilNanos - now : 0);
     waiting = false;

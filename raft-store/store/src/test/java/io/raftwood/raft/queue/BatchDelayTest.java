@@ -142,6 +142,16 @@ class BatchDelayTest {
   }
 
   @Test
+  void aFewStrangersAreAwaitedForHalfAJourney() {
+    while (all.returning()) {
+      replied(all, 3, 3);
+    }
+
+    assertThat(complete(all, 3)).isFalse();
+    assertThat(alarms).containsExactly(JOURNEY / 2);
+  }
+
+  @Test
   void popsWaitForThePushesThatTheyHaveLeftBehindBefore() {
     replied(all, 4, 4);
     replied(all, 4, 0);
