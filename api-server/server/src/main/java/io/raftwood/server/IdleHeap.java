@@ -15,7 +15,7 @@ final class IdleHeap {
   private static final long MIB = 1 << 20;
 
   /** A node that allocates less in a second has little to do. */
-  static final long QUIET_BYTES = 4 * MIB;
+  static final long QUIET_BYTES = 2 * MIB;
 
   /** So much more is load, and no single request such as that for the metrics. */
   static final long BURST_BYTES = 32 * MIB;

@@ -61,6 +61,9 @@ final class NodeFailover {
 
   private final HelloSender hellos;
 
+  /** What the settings say of this node, which are too slow to read at each tick. */
+  private final Hello configured;
+
   private Optional<Grace> grace = Optional.empty();
   private Deadline nextCheck = Deadline.after(Duration.ZERO);
   private volatile boolean stopping;
@@ -80,6 +83,8 @@ final class NodeFailover {
     Duration silence =
         Collections.max(List.of(StatusBoard.FRESH, ConfigTranslation.leaderSilence(config)));
     election = new MasterElection(config.node().name(), silence, System::nanoTime);
+    String announced = config.redis().announceHost().orElse("");
+    configured = hello(config.node().name(), Hello.State.UNAVAILABLE, announced, config.redis());
     hellos = new HelloSender(node.runtime.transport(), election::helloOf);
     node.runtime.serve(PeerMessageKind.SENTINEL_HELLO, election);
     gauge(
@@ -202,9 +207,14 @@ final class NodeFailover {
   }
 
   private Hello own(List<NodeRecord> nodes) {
-    RedisConfig redis = config.redis();
-    String host = redis.announceHost().orElseGet(() -> host(nodes));
-    return hello(config.node().name(), state(), host, redis);
+    String host = configured.host().isEmpty() ? host(nodes) : configured.host();
+    return new Hello(
+        configured.node(),
+        state(),
+        host,
+        configured.plain(),
+        configured.tls(),
+        Hello.Choice.NONE);
   }
 
   static Hello hello(String name, Hello.State state, String host, RedisConfig redis) {

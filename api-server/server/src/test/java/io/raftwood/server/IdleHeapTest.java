@@ -57,7 +57,7 @@ class IdleHeapTest implements IdleHeap.Heap {
     sizes.clear();
 
     for (int scrape = 0; scrape < 100; scrape++) {
-      pass(1, 20);
+      pass(1, 15);
       pass(14, 1);
     }
 

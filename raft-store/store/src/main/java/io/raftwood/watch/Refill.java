@@ -40,6 +40,10 @@ final class Refill {
       return ring == other && restarts == other.restarts();
     }
 
+    synchronized boolean isOver() {
+      return left <= 0;
+    }
+
     synchronized boolean begins() {
       boolean begins = left > 0 && !inFlight;
       inFlight |= begins;
@@ -62,7 +66,7 @@ final class Refill {
     Attempt attempt =
         attempts.compute(
             group, (name, last) -> last != null && last.isOf(ring) ? last : new Attempt(ring));
-    if (!others.any(group) || !attempt.begins()) {
+    if (attempt.isOver() || !others.any(group) || !attempt.begins()) {
       return;
     }
     ChangePosition end = ring.begin();

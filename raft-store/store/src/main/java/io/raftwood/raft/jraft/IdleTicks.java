@@ -6,7 +6,8 @@ final class IdleTicks {
   private static final int AT_REST_ONE_IN = 5;
 
   private long appliedBefore = -1;
-  private long followedStill;
+  private boolean ledBefore;
+  private long stillTicks;
 
   /** What has happened since the tick before. */
   enum Tick {
@@ -14,15 +15,17 @@ final class IdleTicks {
     BUSY,
     /** None were. */
     STILL,
-    /** None were for a while, and the replica follows: its maintenance can wait. */
+    /** None were for a while: maintenance that is not urgent can wait. */
     SKIPPED
   }
 
+  /** {@code leads} is whether the replica does; a change of that is news too. */
   Tick next(long applied, boolean leads) {
-    boolean still = applied == appliedBefore;
+    boolean still = applied == appliedBefore && leads == ledBefore;
     appliedBefore = applied;
-    followedStill = still && !leads ? followedStill + 1 : 0;
-    if (followedStill > BEFORE_REST && followedStill % AT_REST_ONE_IN != 0) {
+    ledBefore = leads;
+    stillTicks = still ? stillTicks + 1 : 0;
+    if (stillTicks > BEFORE_REST && stillTicks % AT_REST_ONE_IN != 0) {
       return Tick.SKIPPED;
     }
     return still ? Tick.STILL : Tick.BUSY;

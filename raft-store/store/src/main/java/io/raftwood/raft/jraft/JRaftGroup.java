@@ -314,24 +314,34 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       }
       proposals.tick();
       reads.tick();
-      IdleTicks.Tick now = idle.next(state.applied().index(), leads());
-      if (rests && now == IdleTicks.Tick.STILL) {
-        announceCommit();
-      }
-      if (now != IdleTicks.Tick.SKIPPED) {
-        distance.update(node());
-        role.time().tick();
-        snapshots.tick();
-        housekeeping.run(this);
-        splits.run(this);
-        node().watchElections();
-        stalled.look(handle.durableIndex());
-      }
+      maintain(distance, leads());
     } catch (RuntimeException e) {
       // JRaft throws if the replica was stopped during this tick.
       if (!ticking.isCancelled()) {
         spec.faults().fault("housekeeping of " + spec.group(), e);
       }
+    }
+  }
+
+  private void maintain(GroupDistance distance, boolean leads) {
+    IdleTicks.Tick now = idle.next(state.applied().index(), leads);
+    if (rests && now == IdleTicks.Tick.STILL) {
+      announceCommit();
+    }
+    boolean all = now != IdleTicks.Tick.SKIPPED;
+    if (all || leads) {
+      role.time().tick();
+      node().watchElections();
+    }
+    // Clients of a data group wait for the events of keys that expire.
+    if (all || (leads && !rests)) {
+      housekeeping.run(this);
+    }
+    if (all) {
+      distance.update(node());
+      snapshots.tick();
+      splits.run(this);
+      stalled.look(handle.durableIndex());
     }
   }
 

@@ -57,9 +57,18 @@ public final class WallClocks {
 
   /** Replies to {@code WALL_CLOCK} with what {@code wallMillis} says. */
   public static PeerService service(LongSupplier wallMillis) {
-    return request ->
-        CompletableFuture.completedFuture(
+    return new PeerService() {
+      @Override
+      public CompletableFuture<Bytes> serve(Bytes request) {
+        return CompletableFuture.completedFuture(
             new ByteWriter().u8(FORMAT).u64(wallMillis.getAsLong()).toBytes());
+      }
+
+      @Override
+      public boolean isQuick(Bytes head) {
+        return true;
+      }
+    };
   }
 
   /** Fails with {@link GroupUnavailableException} if no majority replies. */

@@ -11,7 +11,7 @@ class IdleTicksTest {
   private final IdleTicks idle = new IdleTicks();
 
   @Test
-  void aFollowerRestsUntilAnEntryComes() {
+  void aReplicaRestsUntilAnEntryComes() {
     assertThat(ticks(11, false)).startsWith(Tick.BUSY, Tick.STILL).doesNotContain(Tick.SKIPPED);
     assertThat(ticks(100, false)).filteredOn(Tick.STILL::equals).hasSize(20);
 
@@ -20,10 +20,10 @@ class IdleTicksTest {
   }
 
   @Test
-  void aLeaderSkipsNone() {
+  void anElectionEndsTheRest() {
     ticks(100, false);
 
-    assertThat(ticks(100, true)).containsOnly(Tick.STILL);
+    assertThat(ticks(11, true)).doesNotContain(Tick.SKIPPED);
   }
 
   private List<Tick> ticks(int count, boolean leads) {

@@ -32,6 +32,8 @@ public final class Statistics {
 
   private static final long RATE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  private static final int IDLE_SAMPLES_PER_USAGE = 4;
+
   private final Histogram durations;
   private final ExpiryCounts expired;
   private final LongAdder commands = new LongAdder();
@@ -45,6 +47,8 @@ public final class Statistics {
   private final Map<String, LongAdder> errorsByCode = new ConcurrentSkipListMap<>();
 
   private final ProcessUsage process = new ProcessUsage();
+  private long commandsAtUsage;
+  private long idleSamples;
 
   /** The totals of about the last two seconds, the oldest first. */
   private final Deque<Sample> samples = new ArrayDeque<>();
@@ -106,7 +110,11 @@ public final class Statistics {
 
   /** Updates the rates and the usage of the process; to be called about twice a second. */
   public void sample(long nanos) {
-    process.sample();
+    // Reading /proc would be a good part of what an idle node does.
+    if (commands.sum() != commandsAtUsage || ++idleSamples % IDLE_SAMPLES_PER_USAGE == 0) {
+      commandsAtUsage = commands.sum();
+      process.sample();
+    }
     synchronized (samples) {
       samples.add(new Sample(nanos, commands.sum(), inputBytes.sum(), outputBytes.sum()));
       while (samples.size() > 2 && nanos - samples.getFirst().nanos() > RATE_NANOS) {
