@@ -209,12 +209,7 @@ final class NodeFailover {
   private Hello own(List<NodeRecord> nodes) {
     String host = configured.host().isEmpty() ? host(nodes) : configured.host();
     return new Hello(
-        configured.node(),
-        state(),
-        host,
-        configured.plain(),
-        configured.tls(),
-        Hello.Choice.NONE);
+        configured.node(), state(), host, configured.plain(), configured.tls(), Hello.Choice.NONE);
   }
 
   static Hello hello(String name, Hello.State state, String host, RedisConfig redis) {

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
  * run on it.
  */
 public final class CacheMembership implements CacheAdmin, AutoCloseable {
-  private static final long OUTAGE_TICK_MILLIS = 500;
+  private static final long TICK_MILLIS = 500;
   private static final long REGISTRAR_TICK_MILLIS = 100;
   private static final long SPACE_TICK_MILLIS = 250;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
@@ -78,7 +78,7 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
     this.replicas = replicas;
     this.outage = new CacheOutage(cluster, board, System::nanoTime);
     this.tasks = new NodeTasks("cache", runtime, endings);
-    tasks.every(OUTAGE_TICK_MILLIS, outage::tick);
+    tasks.every(TICK_MILLIS, outage::tick);
   }
 
   /** Starts the cache's tasks, if {@code outcome} says that this node is a member. */
@@ -121,7 +121,18 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
             opened::incarnation,
             new ClusterCommands(runtime.transport(), this::everybody),
             () -> later(mine::forget));
-    tasks.every(REGISTRAR_TICK_MILLIS, registrar::tick);
+    // Only the start waits for it; a later incarnation is rare.
+    CompletableFuture<Void> first = new CompletableFuture<>();
+    tasks.every(TICK_MILLIS, registrar::tick);
+    tasks.until(
+        first,
+        REGISTRAR_TICK_MILLIS,
+        () -> {
+          registrar.tick();
+          if (registrar.registered()) {
+            first.complete(null);
+          }
+        });
   }
 
   /** Whether the cache is about to start, so that readiness should wait for it. */

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Registers this node's cache incarnation with the meta group: before the map shows it, no replica
- * of a cache group may run on it. {@link #tick} about every 100 ms, on one thread.
+ * of a cache group may run on it. {@link #tick} runs periodically, on one thread.
  */
 public final class CacheRegistrar {
   private static final Logger LOG = LoggerFactory.getLogger(CacheRegistrar.class);

@@ -166,7 +166,8 @@ public final class ControlLoops {
     scheduler.every(TICK_MILLIS, onceServed(placement::tick));
     scheduler.every(TICK_MILLIS, onceServed(departures::tick));
     scheduler.every(TICK_MILLIS, onceServed(epochs::tick));
-    scheduler.every(SPLIT_TICK_MILLIS, onceServed(splits::tick));
+    scheduler.every(TICK_MILLIS, onceServed(splits::tick));
+    scheduler.every(SPLIT_TICK_MILLIS, onceServed(splits::hurry));
     // These two only follow the cluster, and a node that is far behind needs them most.
     scheduler.every(TICK_MILLIS, catchUp::tick);
     scheduler.every(RETIREMENT_TICK_MILLIS, () -> retire.accept(retirement));

@@ -61,6 +61,13 @@ final class SplitDriver {
     this.report = report;
   }
 
+  /** Like {@link #tick}, but only during a split, for whose steps clients wait. */
+  void hurry() {
+    if (cluster.map().orElseThrow().sharding().pending().isPresent()) {
+      tick();
+    }
+  }
+
   /** Begins at most one step for each group; does not block. */
   void tick() {
     ClusterMap map = cluster.map().orElseThrow();

@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param timeStepMax the longest outage that replicated time steps over; empty if a leader is
  *     neither to step nor to store the lag
  * @param snapshots how they are copied and verified
- * @param rests whether the group is idle in most clusters. Its leader then sends half as many
- *     heartbeats, and announces the last commit of a burst instead
+ * @param rests whether the group is idle in most clusters. Its leader then sends fewer heartbeats,
+ *     and announces the last commit of a burst instead
  */
 public record JRaftGroupSettings(
     Duration electionTimeout,

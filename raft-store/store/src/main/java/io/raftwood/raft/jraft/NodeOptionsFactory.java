@@ -31,6 +31,8 @@ final class NodeOptionsFactory {
   /** Within an election timeout. */
   private static final int HEARTBEATS = 10;
 
+  private static final int RESTING_HEARTBEATS = 4;
+
   private static final int DISRUPTOR_SLOTS = 1024;
   private static final long LOG_BYTES_IN_MEMORY = 64L << 20;
 
@@ -117,7 +119,9 @@ final class NodeOptionsFactory {
     options.setEnableMetrics(false);
     options.setServiceFactory(new StorageFactory(spec));
     options.setRaftOptions(raftOptions());
-    options.getRaftOptions().setElectionHeartbeatFactor(HEARTBEATS / (settings.rests() ? 2 : 1));
+    options
+        .getRaftOptions()
+        .setElectionHeartbeatFactor(settings.rests() ? RESTING_HEARTBEATS : HEARTBEATS);
     shareTimers(options);
     return options;
   }
