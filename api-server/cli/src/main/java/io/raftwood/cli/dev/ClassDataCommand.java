@@ -37,7 +37,8 @@ import picocli.CommandLine.Spec;
       "Creates the JVM's AOT cache, which halves the CPU time of later starts.",
       "Runs two temporary nodes under load for 90 seconds, and saves the loaded classes and the"
           + " JIT's method profiles, so nodes also reach full speed sooner.",
-      "Run it once after an installation or upgrade; it needs 80 MB. Without it, a node makes a simpler cache in the background."
+      "Run it once after an installation or upgrade; it needs 80 MB. Without it, a node makes a"
+          + " simpler cache in the background."
     })
 public final class ClassDataCommand implements Callable<Integer> {
   private static final Duration BACKGROUND_LOAD = Duration.ofSeconds(3);

@@ -59,6 +59,8 @@ final class RowRing {
   /** Where the row of each place begins, counted from 1, below its {@link #tag}; 0 without one. */
   private int[] places = NO_PLACES;
 
+  private boolean hasOwnPlaces;
+
   /** Of equal length, each made when those before it are full. */
   private final byte[][] pieces;
 
@@ -139,7 +141,8 @@ final class RowRing {
   }
 
   private void replace(int first, long owner, Bytes key, Optional<Bytes> value) {
-    if (places == NO_PLACES) {
+    if (!hasOwnPlaces) {
+      hasOwnPlaces = true;
       places = new int[PLACES];
     }
     int bytes = key.length() + (value.isPresent() ? value.get().length() : 0);
