@@ -228,7 +228,6 @@ public final class NodeMembership implements AutoCloseable {
           meta.tick();
         };
     replica.onApplied(look);
-    replica.onApplied(replica::announceCommit);
     reports = Optional.of(new ReportSender(this::report, board, this::others, runtime.transport()));
     tasks.every(TICK_MILLIS, look);
     tasks.every(

@@ -72,10 +72,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final SplitHousekeeping splits;
   private final ReplicaSnapshots snapshots;
   final StalledReplicators stalled;
-  private final boolean rests;
   private final JRaftNodeHandle handle;
   private final ScheduledFuture<?> ticking;
-  private final IdleTicks idle = new IdleTicks();
 
   /**
    * Opens the replica's state and starts it.
@@ -134,31 +132,23 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
                 new ReadIndexQueue(
                     group, System::nanoTime, lostAfter.toNanos(), source, returning));
     role.onApplied(reads::fill);
-    rests = settings.rests();
     control =
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
-    snapshots = startSnapshots(runtime, settings);
+    Executor files = runtime.background();
+    var repair =
+        new SnapshotRepair(
+            group, handle.snapshots(), state::tablet, spec.faults(), proposals, control, files);
+    snapshots =
+        new ReplicaSnapshots(spec, settings.snapshots(), handle, repair, state::tablet, files);
     PurgePacer pacer = new PurgePacer(proposals, state::purgeable, alarm);
     housekeeping = new Housekeeping(spec, settings, state, role, snapshots, contained, pacer);
     splits =
         new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
     stalled = new StalledReplicators(group, node(), runtime.background(), proposals::nudge);
-    ticking = Ticks.every(runtime.ticker(), TICK_MILLIS, () -> tick(distance));
-  }
-
-  private ReplicaSnapshots startSnapshots(JRaftRuntime runtime, JRaftGroupSettings settings) {
-    SnapshotRepair repair =
-        new SnapshotRepair(
-            spec.group(),
-            handle.snapshots(),
-            state::tablet,
-            spec.faults(),
-            proposals,
-            control,
-            runtime.background());
-    return new ReplicaSnapshots(
-        spec, settings.snapshots(), handle, repair, state::tablet, runtime.background());
+    var tasks = new Maintenance(state, handle, housekeeping, splits, distance, settings.rests());
+    role.onApplied(tasks::applied);
+    ticking = Ticks.every(runtime.ticker(), TICK_MILLIS, () -> tick(tasks));
   }
 
   @Override
@@ -307,41 +297,19 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     }
   }
 
-  private void tick(GroupDistance distance) {
+  private void tick(Maintenance maintenance) {
     try {
       if (node().givesWay()) {
         proposals.failWaiting(notLeader());
       }
       proposals.tick();
       reads.tick();
-      maintain(distance, leads());
+      maintenance.tick(this);
     } catch (RuntimeException e) {
       // JRaft throws if the replica was stopped during this tick.
       if (!ticking.isCancelled()) {
         spec.faults().fault("housekeeping of " + spec.group(), e);
       }
-    }
-  }
-
-  private void maintain(GroupDistance distance, boolean leads) {
-    IdleTicks.Tick now = idle.next(state.applied().index(), leads);
-    if (rests && now == IdleTicks.Tick.STILL) {
-      announceCommit();
-    }
-    boolean all = now != IdleTicks.Tick.SKIPPED;
-    if (all || leads) {
-      role.time().tick();
-      node().watchElections();
-    }
-    // Clients of a data group wait for the events of keys that expire.
-    if (all || (leads && !rests)) {
-      housekeeping.run(this);
-    }
-    if (all) {
-      distance.update(node());
-      snapshots.tick();
-      splits.run(this);
-      stalled.look(handle.durableIndex());
     }
   }
 
@@ -405,11 +373,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** Runs {@code task} on the apply thread after entries became visible; it must be short. */
   public void onApplied(Runnable task) {
     role.onApplied(task);
-  }
-
-  /** If this replica leads, tells the followers what is committed, without a heartbeat's delay. */
-  public void announceCommit() {
-    node().announce(state.applied().index());
   }
 
   /** Completes, on the apply thread, when this replica leads for the first time since its start. */

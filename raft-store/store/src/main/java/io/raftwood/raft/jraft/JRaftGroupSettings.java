@@ -22,7 +22,7 @@ import java.util.Optional;
  *     neither to step nor to store the lag
  * @param snapshots how they are copied and verified
  * @param rests whether the group is idle in most clusters. Its leader then sends fewer heartbeats,
- *     and announces the last commit of a burst instead
+ *     and announces its commits instead
  */
 public record JRaftGroupSettings(
     Duration electionTimeout,
