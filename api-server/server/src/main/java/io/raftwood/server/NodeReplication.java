@@ -154,8 +154,18 @@ final class NodeReplication implements AutoCloseable {
             () -> membership.meta().users().confirmed());
     runtime.identify(new StoredLocalNode(data, cluster));
     membership.serve(levels.newcomers());
+    raiseLevelsAtOnce();
+    membership.figures(disk::figures);
+    if (config.raft().cliRpc()) {
+      runtime.serveCli(membership.peerChanges());
+    }
+    cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
+  }
 
-    // A new group begins at the first level, and a new cluster is not ready before all are raised.
+  /**
+   * A new group begins at the first level, and a new cluster is not ready before all are raised.
+   */
+  private void raiseLevelsAtOnce() {
     Runnable raise = () -> membership.soon(levels::tick);
     replicas.onFirstLeadership(raise);
     replicas.onApplied(
@@ -165,11 +175,6 @@ final class NodeReplication implements AutoCloseable {
             raise.run();
           }
         });
-    membership.figures(disk::figures);
-    if (config.raft().cliRpc()) {
-      runtime.serveCli(membership.peerChanges());
-    }
-    cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
   }
 
   private static DataDirectory open(LoadedConfig loaded) {
