@@ -26,7 +26,7 @@ record ComponentMetrics(
     new LimitMetrics(eviction).register(registry);
     new NodeBackupStatus(node, router).registerMetrics();
     new KeyspaceMetrics(replicas, node.cluster, node.tablets.disk())
-        .register(registry, node.machines.expired());
+        .register(registry, node.replicas.machines().expired());
     new CacheMetrics(replicas, node.cluster, node.cache.activity()).register(registry);
     new DurationMetrics(replicas).register(registry);
     new StorageMetrics(node.tablets.disk()).register(registry);
@@ -37,7 +37,7 @@ record ComponentMetrics(
         .help("Times that a leader on this node gave way because the network held up its entries.")
         .callback(callback -> callback.call(node.runtime.slowLinks().doubleValue()))
         .register(registry);
-    node.machines.trees().register(registry, replicas);
+    node.replicas.machines().trees().register(registry, replicas);
     SyncMetrics.register(node.lag, registry);
     ChangeMetrics.register(feeds.records(), replicas, registry);
   }

@@ -146,7 +146,7 @@ final class NodeRedis {
                 .map(NodeHealth::node)
                 .filter(name -> !failover.election.isStopping(name))
                 .collect(Collectors.toSet()),
-        node.machines.expired(),
+        node.replicas.machines().expired(),
         limits);
   }
 

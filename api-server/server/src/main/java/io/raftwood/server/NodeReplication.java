@@ -84,7 +84,6 @@ final class NodeReplication implements AutoCloseable {
   final JRaftRuntime runtime;
   final WatchDemand demand;
   final NodeSubscriptions subscriptions;
-  final GroupMachines machines;
   final DiskGuards disks;
   final ReplicaHost replicas;
   final VoterLag lag;
@@ -112,7 +111,7 @@ final class NodeReplication implements AutoCloseable {
     demand = new WatchDemand(data, cluster::nodes, runtime.transport(), runtime.peerThreads());
     runtime.serve(PeerMessageKind.WATCHED, demand);
     subscriptions = new NodeSubscriptions(self, cluster, board);
-    machines =
+    var machines =
         new GroupMachines(new TreeMetrics(registry), subscriptions::isGone)
             .counting(cluster.crossings(), this::leads);
     GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);

@@ -116,6 +116,10 @@ public final class ReplicaHost
     this.seeds = new NodeSeeds(disk.raft(), cluster);
   }
 
+  public GroupMachines machines() {
+    return machines;
+  }
+
   /** The seeds of groups that were split off here. */
   public NodeSeeds seeds() {
     return seeds;
