@@ -1,5 +1,6 @@
 package io.raftwood.cli.dev;
 
+import java.util.stream.Gatherers;
 import io.raftwood.cli.admin.StatusReport;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.ClusterStatus;
@@ -21,11 +22,14 @@ record DevStatus(List<DevNode> nodes, NodeClient client) {
 
   TextTable table() {
     TextTable table = new TextTable("NODE", "HTTP", "PID", "STATE", "ROLE", "DATA");
-    for (DevNode node : nodes) {
-      table.add(
-          node.name(), node.node().http(), pid(node), state(node), role(node), node.dataDir());
-    }
+    nodes.stream().gather(Gatherers.mapConcurrent(nodes.size(), this::row)).forEach(table::add);
     return table;
+  }
+
+  private Object[] row(DevNode node) {
+    return new Object[] {
+      node.name(), node.node().http(), pid(node), state(node), role(node), node.dataDir()
+    };
   }
 
   boolean allReady() {
@@ -36,6 +40,7 @@ record DevStatus(List<DevNode> nodes, NodeClient client) {
   boolean needsLogin() {
     return nodes.stream()
         .flatMap(node -> ask(node).stream())
+        .limit(1)
         .anyMatch(response -> response.status() == 401 || response.status() == 403);
   }
 

@@ -81,7 +81,8 @@ final class ReadyWait {
   private String poll() {
     String reasons = "";
     for (DevNode node : List.copyOf(pending.keySet())) {
-      Optional<String> notReady = reasonsOf(node);
+      // Each question costs a starting node CPU time, so only the first that is not ready gets one.
+      Optional<String> notReady = reasons.isEmpty() ? reasonsOf(node) : Optional.of(reasons);
       if (notReady.isEmpty()) {
         pending.remove(node);
         ready.add(node);
