@@ -1,6 +1,5 @@
 package io.raftwood.cli.dev;
 
-import java.util.stream.Gatherers;
 import io.raftwood.cli.admin.StatusReport;
 import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.ClusterStatus;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /** What the nodes of a development cluster say of themselves. */
 record DevStatus(List<DevNode> nodes, NodeClient client) {
