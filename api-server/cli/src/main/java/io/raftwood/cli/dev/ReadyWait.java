@@ -77,7 +77,7 @@ final class ReadyWait {
     }
   }
 
-  /** Polls each pending node once; returns why the first unready one is not ready. */
+  /** Polls the pending nodes up to the first that is not ready; returns why it is not. */
   private String poll() {
     String reasons = "";
     for (DevNode node : List.copyOf(pending.keySet())) {
