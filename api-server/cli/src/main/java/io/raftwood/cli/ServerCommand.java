@@ -24,10 +24,9 @@ import picocli.CommandLine.Mixin;
       "  raftwood server --config n1.yaml --set log.level=debug",
       "  RAFTWOOD_HUSTDB_STRICT=true raftwood server --config n1.yaml",
       "",
-      "Exit codes: 0 graceful shutdown, 1 the configuration, the data directory or a port cannot"
-          + " be",
-      "used, 2 usage, 4 the cluster rejects this node's data, 5 a fault. The last line of the log",
-      "says why."
+      "Exit codes: 143 or 130 a graceful shutdown by SIGTERM or Ctrl-C, 1 the configuration, the",
+      "data directory or a port cannot be used, 2 usage, 4 the cluster rejects this node's data,",
+      "5 a fault. The last line of the log says why."
     })
 final class ServerCommand implements Callable<Integer> {
   private final CliContext context;

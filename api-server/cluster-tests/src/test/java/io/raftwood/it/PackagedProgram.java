@@ -70,7 +70,13 @@ public final class PackagedProgram {
 
   /** Starts another command of the program with {@code node}'s configuration; does not wait. */
   public static ServerProcess command(NodeFiles node, String... arguments) throws IOException {
-    return start(flags(false), node.log(), Map.of(), arguments(node, arguments));
+    return command(node, Map.of(), arguments);
+  }
+
+  /** The same with the environment of the node's server. */
+  public static ServerProcess command(
+      NodeFiles node, Map<String, String> environment, String... arguments) throws IOException {
+    return start(flags(false), node.log(), environment, arguments(node, arguments));
   }
 
   private static List<String> arguments(NodeFiles node, String... arguments) {

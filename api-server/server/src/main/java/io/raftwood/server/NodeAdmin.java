@@ -168,6 +168,7 @@ final class NodeAdmin implements ClusterAdmin {
     all.addAll(alarms.alarms(vitals()));
     node.cluster.map().map(ZoneHealth::new).ifPresent(zones -> all.addAll(zones.alarms()));
     all.addAll(healer.alarms());
+    standbys().ifPresent(standbys -> all.addAll(standbys.alarms()));
     all.addAll(time().alarms());
     all.addAll(cache().alarms());
     all.addAll(node.board.copies().alarms());

@@ -251,7 +251,9 @@ final class NodeFailover {
                   Deadline.after(UNREADY_MAX),
                   isReady ? Hello.State.READY : Hello.State.UNAVAILABLE));
     }
-    if (contact.isCutOff()) {
+    // Clients that are sent to a standby would cross the distance with each command.
+    if (contact.isCutOff()
+        || node.cluster.node(configured.node()).filter(NodeRecord::isStandby).isPresent()) {
       return Hello.State.UNAVAILABLE;
     }
     return grace.get().end().passed() ? Hello.State.DEGRADED : grace.get().state();

@@ -107,7 +107,7 @@ final class NodeReplication implements AutoCloseable {
     runtime =
         new JRaftRuntime(
             ConfigTranslation.address(config.raft().endpoint()),
-            NodeTls.of(config, identity, cluster));
+            NodeTls.of(config, identity, cluster, data));
     demand = new WatchDemand(data, cluster::nodes, runtime.transport(), runtime.peerThreads());
     runtime.serve(PeerMessageKind.WATCHED, demand);
     subscriptions = new NodeSubscriptions(self, cluster, board);
@@ -119,7 +119,7 @@ final class NodeReplication implements AutoCloseable {
     var probe = new DiskProbe(directory.resolve(ServerNode.TABLETS), runtime.disk());
     var peers =
         new StallGuard.Peers(
-            self, cluster::nodes, board, runtime.transport(), runtime.slowLinks()::get);
+            self, cluster::primaries, board, runtime.transport(), runtime.slowLinks()::get);
     var stalls =
         new StallGuard(runtime.disk(), tablets.disk(), config.raft().electionTimeout(), peers);
     disks = new DiskGuards(disk, probe, stalls);
@@ -154,7 +154,7 @@ final class NodeReplication implements AutoCloseable {
     runtime.identify(new StoredLocalNode(data, cluster));
     membership.serve(levels.newcomers());
     raiseLevelsAtOnce();
-    membership.figures(disk::figures);
+
     if (config.raft().cliRpc()) {
       runtime.serveCli(membership.peerChanges());
     }

@@ -4,6 +4,7 @@ import io.raftwood.admin.HealthCheck;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.membership.join.IdentityStore;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.tls.PeerNames;
@@ -28,22 +29,30 @@ public final class NodeTls implements PeerNames {
 
   private final FormationPlan plan;
   private final ClusterDirectory cluster;
+  private final IdentityStore data;
 
-  private NodeTls(FormationPlan plan, ClusterDirectory cluster) {
+  private NodeTls(FormationPlan plan, ClusterDirectory cluster, IdentityStore data) {
+    this.data = data;
     this.plan = plan;
     this.cluster = cluster;
   }
 
   /** The TLS setup that {@code config} asks for; empty if this node uses plain connections only. */
   public static Optional<PeerTls> of(
-      ServerConfig config, Optional<TlsIdentity> identity, ClusterDirectory cluster) {
+      ServerConfig config,
+      Optional<TlsIdentity> identity,
+      ClusterDirectory cluster,
+      IdentityStore data) {
     TlsMigrationStage pass = TlsMigrationStage.valueOf(config.tls().betweenNodes().name());
     if (pass == TlsMigrationStage.OFF) {
       return Optional.empty();
     }
     return identity.map(own ->
         new PeerTls(
-            pass, own, config.node().name(), new NodeTls(ConfigTranslation.plan(config), cluster)));
+            pass,
+            own,
+            config.node().name(),
+            new NodeTls(ConfigTranslation.plan(config), cluster, data)));
   }
 
   /** The TLS line of {@code /readyz?verbose}; none on a node without certificates. */
@@ -98,5 +107,10 @@ public final class NodeTls implements PeerNames {
   @Override
   public long epoch() {
     return cluster.epoch();
+  }
+
+  @Override
+  public List<String> predecessors() {
+    return data.predecessors();
   }
 }

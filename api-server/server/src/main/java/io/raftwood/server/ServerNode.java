@@ -7,6 +7,8 @@ import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.backup.WriteHolds;
 import io.raftwood.cache.ReplicatedCacheStore;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.membership.control.ControlLoops;
 import io.raftwood.membership.growth.GuardClient;
@@ -32,7 +34,9 @@ import io.raftwood.server.history.Replays;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
+import io.raftwood.server.member.Fence;
 import io.raftwood.server.member.SnapshotEntries;
+import io.raftwood.server.member.StandbyProgress;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
@@ -87,6 +91,7 @@ public final class ServerNode implements AutoCloseable {
   private final NodeRedis redis;
   private final Duration drainDelay;
   private final ControlLoops loops;
+  private final Fence fence;
 
   /** What a member does twice a second, besides its control loops. */
   private final List<Runnable> periodic;
@@ -102,6 +107,7 @@ public final class ServerNode implements AutoCloseable {
     ServerConfig config = loaded.config();
     Optional<TlsIdentity> identity = ConfigTranslation.identity(config.tls());
     node = new NodeReplication(loaded, identity, endings);
+    fence = new Fence(node.data, node.runtime, endings);
     warmUp = new WarmUp(config, node.runtime);
     drainDelay = config.node().drainDelay();
     RequestRouter router = node.route(config, warmUp);
@@ -143,11 +149,25 @@ public final class ServerNode implements AutoCloseable {
             node.levels::tick,
             () -> node.demand.tick(node.levels.level()),
             node.lag::tick,
+            followStandbys(config)::tick,
             new SnapshotEntries(node.replicas, router, node.runtime.ticker())::tick,
             guard::tick,
             backups::tick,
             admin::tick,
             redis::tick);
+  }
+
+  private StandbyProgress followStandbys(ServerConfig config) {
+    node.runtime.onSucceeded(fence::raise);
+    node.cluster.onChange(_ ->
+        node.membership.later(() -> {
+          ClusterMap newest = node.cluster.map().orElseThrow();
+          node.runtime.standbysAt(newest.standbys().stream().map(NodeRecord::raft).toList());
+          fence.follow(newest);
+        }));
+    var progress = new StandbyProgress(config.node().name(), node.cluster, node.replicas);
+    node.membership.figures(() -> progress.addTo(node.disks.space().figures()));
+    return progress;
   }
 
   private Stores stores(ServerConfig config, RequestRouter router, DivergenceAlarms alarms) {
@@ -199,8 +219,8 @@ public final class ServerNode implements AutoCloseable {
     http.encryptedPort().ifPresent(port -> LOG.info("HTTPS port {} is open", port));
     eviction.start(http.shared().replies().account());
     warmUp.start(http);
-    return node.membership
-        .join()
+    return fence
+        .admit(node.membership::join)
         .thenCompose(node.levels.floor()::passed)
         .thenCompose(outcome -> node.membership.entered(outcome, loops, periodic))
         .thenApply(node.cache::entered);

@@ -21,6 +21,11 @@ public interface ClusterAdmin {
   /** The cluster map as this node knows it; empty before the node has joined a cluster. */
   Optional<ClusterMap> clusterMap();
 
+  /** The state of the standbys now; empty without a cluster map. */
+  default Optional<StandbyHealth> standbys() {
+    return clusterMap().map(map -> new StandbyHealth(map, vitals(), System.currentTimeMillis()));
+  }
+
   /** What this node knows of every replica of the cluster, itself included. */
   List<ReplicaReport> replicas();
 

@@ -17,10 +17,10 @@ public record GroupCheck(String group, long index, List<ReplicaHash> replicas) {
     replicas = List.copyOf(replicas);
   }
 
-  /** Whether every replica replied and all hashes are equal. */
+  /** Whether no hash is missing, and all are equal. */
   public boolean equal() {
-    return replicas.stream().allMatch(replica -> replica.hash().isPresent())
-        && replicas.stream().map(ReplicaHash::hash).distinct().count() == 1;
+    return replicas.stream().noneMatch(ReplicaHash::isMissing)
+        && replicas.stream().flatMap(replica -> replica.hash().stream()).distinct().count() == 1;
   }
 
   /**
@@ -50,5 +50,17 @@ public record GroupCheck(String group, long index, List<ReplicaHash> replicas) {
    * @param rows number of rows hashed
    * @param detail why there is no hash: {@code unreachable}, {@code retry: ...}
    */
-  public record ReplicaHash(String node, Optional<String> hash, long rows, String detail) {}
+  public record ReplicaHash(String node, Optional<String> hash, long rows, String detail) {
+    private static final String OF_STANDBY = "standby, ";
+
+    /** This reply as that of a standby, whose silence fails no check. */
+    public ReplicaHash ofStandby() {
+      return hash.isPresent() ? this : new ReplicaHash(node, hash, rows, OF_STANDBY + detail);
+    }
+
+    /** Whether the check is incomplete without this replica's hash. */
+    public boolean isMissing() {
+      return hash.isEmpty() && !detail.startsWith(OF_STANDBY);
+    }
+  }
 }

@@ -9,7 +9,17 @@ public sealed interface NodeChange {
   <R> R dispatch(Handler<R> handler);
 
   /** Adds a node, which then may be started with an empty disk. */
-  record Add(String node, NodeAddress http, NodeAddress raft) implements NodeChange {
+  record Add(String node, NodeAddress http, NodeAddress raft, boolean standby)
+      implements NodeChange {
+    /** An active node. */
+    public Add(String node, NodeAddress http, NodeAddress raft) {
+      this(node, http, raft, false);
+    }
+
+    public Add asStandby() {
+      return new Add(node, http, raft, true);
+    }
+
     /** A node at the addresses {@code http} and {@code raft}, both {@code host:port}. */
     public static Add at(String node, String http, String raft) {
       return new Add(node, NodeAddress.parse(http), NodeAddress.parse(raft));
@@ -55,6 +65,34 @@ public sealed interface NodeChange {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.undrain(this);
+    }
+  }
+
+  /** Makes a node a standby, and gives its votes to others. */
+  record Demote(String node) implements NodeChange {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.demote(this);
+    }
+  }
+
+  /** Makes a standby an active node. */
+  record Promote(String node) implements NodeChange {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.promote(this);
+    }
+  }
+
+  /** Gives all votes to {@code nodes}, and makes the other active nodes standbys. */
+  record Switch(List<String> nodes) implements NodeChange {
+    public Switch {
+      nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.switchSite(this);
     }
   }
 
@@ -161,6 +199,12 @@ public sealed interface NodeChange {
     R drain(Drain change);
 
     R undrain(Undrain change);
+
+    R demote(Demote change);
+
+    R promote(Promote change);
+
+    R switchSite(Switch change);
 
     R replace(Replace change);
 

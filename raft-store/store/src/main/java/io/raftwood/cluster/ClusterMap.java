@@ -102,6 +102,19 @@ public record ClusterMap(
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
+  /** The nodes that are no standbys, in their order. */
+  public List<NodeRecord> primaries() {
+    return nodes.stream().filter(node -> !node.isStandby()).toList();
+  }
+
+  public List<NodeRecord> standbys() {
+    return nodes.stream().filter(NodeRecord::isStandby).toList();
+  }
+
+  public boolean isStandby(String name) {
+    return node(name).filter(NodeRecord::isStandby).isPresent();
+  }
+
   public Optional<GroupRecord> group(String name) {
     return groups.stream().filter(group -> group.name().equals(name)).findFirst();
   }

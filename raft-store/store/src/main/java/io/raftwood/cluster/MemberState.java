@@ -2,14 +2,17 @@ package io.raftwood.cluster;
 
 import java.util.Locale;
 
-/** A node's standing in the cluster: active, draining or leaving. */
+/** A node's standing in the cluster: active, draining, leaving or standby. */
 public enum MemberState {
   /** Hosts replicas, and may be given more. */
   ACTIVE(0),
   /** Is given no more replicas; those that it has go elsewhere. */
   DRAINING(1),
   /** Is removed; it is still listed until its replica of the meta group is gone. */
-  LEAVING(2);
+  LEAVING(2),
+
+  /** Is a learner of every data group and of the meta group; votes that it has go elsewhere. */
+  STANDBY(3);
 
   private final int tag;
 

@@ -15,7 +15,7 @@ import io.raftwood.raft.PeerId;
  *     too; part of its replicas' peer ids
  * @param starts counts the process starts of this incarnation; a start that reports a number not
  *     above this one runs on a disk that was rolled back
- * @param standing whether it is active, draining or leaving
+ * @param standing whether it is active, draining, leaving or a standby
  * @param certificatesFrom certificates of this node that begin earlier are refused; in seconds
  *     since 1970, 0 = none is
  * @param zone its availability zone; empty if it has none
@@ -64,6 +64,10 @@ public record NodeRecord(
   /** Whether it may be given replicas that it does not have. */
   public boolean takesReplicas() {
     return registered() && standing == MemberState.ACTIVE;
+  }
+
+  public boolean isStandby() {
+    return standing == MemberState.STANDBY;
   }
 
   public NodeRecord with(MemberState changed) {

@@ -129,6 +129,12 @@ public enum Feature {
   /** Nodes tell each other of the first watcher, and repeat reports and hellos more rarely. */
   NEWS_BETWEEN_NODES(10),
 
+  /** A user can have the role for backups. */
+  BACKUP_ROLE(10),
+
+  /** A node can be a standby. */
+  STANDBYS(10),
+
   /** Databases 1 to 15 hold the tables, trees and cache entries of HTTP clients. */
   HTTP_DATABASES(10);
 

@@ -1,6 +1,5 @@
 package io.raftwood.recovery;
 
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.entry.KernelCommand;
@@ -23,11 +22,10 @@ public final class LostEntries {
    *     does
    */
   public static boolean pass(RaftGroup group, Deadline deadline) {
-    Command nothing = new KernelCommand.Raise(0, 0).toCommand();
     boolean lost = false;
     while (true) {
       try {
-        group.propose(nothing, deadline).join();
+        group.propose(KernelCommand.Raise.NOTHING, deadline).join();
         return lost;
       } catch (CompletionException e) {
         // The proposer of a skipped entry gets an OutcomeUnknownException.

@@ -34,10 +34,24 @@ public final class Recovery {
     plan.groups().stream()
         .filter(choice -> !choice.group().equals(ClusterMap.META_GROUP))
         .forEach(inOrder::add);
-    inOrder.forEach(choice -> execute(choice.node(), RecoveryStep.lead(choice.group())));
+    inOrder.forEach(choice -> execute(choice.node(), lead(choice.group())));
     plan.discarded()
         .forEach(replica -> execute(replica.node(), RecoveryStep.discard(replica.group())));
     survivors.forEach(survivor -> execute(survivor, RecoveryStep.FINISH));
+  }
+
+  /** Only in a cluster with standbys do all survivors know the step that keeps the log. */
+  private RecoveryStep lead(String group) {
+    int epoch = plan.sharding().map(sharding -> sharding.slotEpochOf(group)).orElse(0);
+    boolean splitsApplied =
+        plan.groups().stream().allMatch(choice -> choice.lastIndex() > 0)
+            && survivors.stream()
+                .map(Survivor::facts)
+                .allMatch(
+                    facts -> !facts.moments().isEmpty() && facts.ownership(group).epoch() >= epoch);
+    return splitsApplied
+        ? new RecoveryStep(RecoveryStep.Kind.LEAD_WITH_LOG, group)
+        : RecoveryStep.lead(group);
   }
 
   private void execute(Survivor survivor, RecoveryStep step) {

@@ -1,8 +1,12 @@
 package io.raftwood.recovery;
 
+import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.formation.Formation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Describes a recovery plan in text, for the confirmation prompt and the written report. */
@@ -34,6 +38,40 @@ public final class RecoveryAccount {
     }
     plan.intact().forEach(group -> lines.add(group + ": has all its voters, and stays as it is"));
     return lines;
+  }
+
+  /** To which moment each group is recovered; nothing for a cluster without standbys. */
+  public static List<String> moments(RecoveryPlan plan, List<SurvivorState> survivors) {
+    List<SurvivorState.Moment> applied =
+        survivors.stream().flatMap(survivor -> survivor.moments().stream()).toList();
+    return plan.groups().stream()
+        .map(RecoveryPlan.Choice::group)
+        .flatMap(group ->
+            moment(group, plan, applied).stream()
+                .mapToObj(Instant::ofEpochMilli)
+                .map(moment -> group + promise(moment) + moment))
+        .toList();
+  }
+
+  private static String promise(Instant moment) {
+    return moment.isAfter(Instant.now())
+        ? ": the moment is unknown, since its time is ahead of the clock: "
+        : ": has every write that was acknowledged before ";
+  }
+
+  /**
+   * What any survivor has applied is in the longest log. A group without a replica is as far as its
+   * parent.
+   */
+  private static OptionalLong moment(
+      String group, RecoveryPlan plan, List<SurvivorState.Moment> applied) {
+    OptionalLong own =
+        applied.stream()
+            .filter(one -> one.group().equals(group))
+            .mapToLong(SurvivorState.Moment::millis)
+            .max();
+    Optional<GroupSplit> origin = plan.sharding().flatMap(sharding -> sharding.originOf(group));
+    return own.isPresent() || origin.isEmpty() ? own : moment(origin.get().parent(), plan, applied);
   }
 
   private static String listed(String title, List<String> names) {

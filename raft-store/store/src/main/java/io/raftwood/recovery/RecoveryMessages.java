@@ -14,6 +14,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.raft.StoredReplicaState;
+import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.recovery.RecoveryPlan.Choice;
 import io.raftwood.slot.Ownership;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class RecoveryMessages {
 
   private static final int EXTENDED_FORMAT = 2;
   private static final int MOVED_FORMAT = 3;
+  private static final int STANDBY_FORMAT = 4;
 
   private static final Layout<StoredReplicaState> REMAINS =
       f ->
@@ -41,8 +43,18 @@ public final class RecoveryMessages {
           new SurvivorState.Slots(
               f.text(SurvivorState.Slots::group),
               f.field(SurvivorState.Slots::ownership, Ownership.LAYOUT));
+  private static final Layout<SurvivorState.Moment> MOMENT =
+      f ->
+          new SurvivorState.Moment(
+              f.text(SurvivorState.Moment::group),
+              f.varint(SurvivorState.Moment::millis, 0, EntryCodec.STAMP_MILLIS_MAX));
   private static final Layout<SurvivorState> FACTS =
       Variants.of(SurvivorState.class)
+          .add(
+              STANDBY_FORMAT,
+              SurvivorState.class,
+              facts -> !facts.moments().isEmpty(),
+              f -> facts(f, STANDBY_FORMAT))
           .add(
               MOVED_FORMAT,
               SurvivorState.class,
@@ -112,9 +124,12 @@ public final class RecoveryMessages {
         f.field(SurvivorState::map, MAP_OR_NONE),
         f.list(SurvivorState::replicas, REMAINS),
         format > FORMAT ? f.list(SurvivorState::slots, SLOTS) : List.of(),
-        format == MOVED_FORMAT
-            ? Optional.of(f.field(facts -> facts.http().orElseThrow(), ADDRESS))
-            : Optional.empty());
+        switch (format) {
+          case MOVED_FORMAT -> Optional.of(f.field(facts -> facts.http().orElseThrow(), ADDRESS));
+          case STANDBY_FORMAT -> f.optional(SurvivorState::http, ADDRESS);
+          default -> Optional.empty();
+        },
+        format == STANDBY_FORMAT ? f.list(SurvivorState::moments, MOMENT) : List.of());
   }
 
   private static Order order(Fields<Order> f, int format) {

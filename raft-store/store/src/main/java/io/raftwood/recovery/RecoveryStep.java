@@ -32,7 +32,10 @@ public record RecoveryStep(Kind kind, String group) {
     /** Writes the recovery report and ends. */
     FINISH(3),
     /** Deletes the replica or seed here. */
-    DISCARD(4);
+    DISCARD(4),
+
+    /** Like {@link #LEAD}, but the log stays, so that the other survivors need no copy. */
+    LEAD_WITH_LOG(5);
 
     private final int tag;
 

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param slots those of the replicas and seeds, then those that entries in the logs bring; empty if
  *     all are {@link Ownership#INITIAL}
  * @param http its configured HTTP address, unless its own map has it at the configured addresses
+ * @param moments how far its replicas have applied their logs; only in a cluster with standbys
  */
 public record SurvivorState(
     String node,
@@ -33,8 +34,10 @@ public record SurvivorState(
     Optional<ClusterMap> map,
     List<StoredReplicaState> replicas,
     List<Slots> slots,
-    Optional<NodeAddress> http) {
+    Optional<NodeAddress> http,
+    List<Moment> moments) {
   public SurvivorState {
+    moments = List.copyOf(moments);
     replicas = List.copyOf(replicas);
     slots = List.copyOf(slots);
   }
@@ -47,8 +50,13 @@ public record SurvivorState(
       Formation formation,
       Optional<ClusterMap> map,
       List<StoredReplicaState> replicas) {
-    this(node, incarnation, peer, formation, map, replicas, List.of(), Optional.empty());
+    this(node, incarnation, peer, formation, map, replicas, List.of(), Optional.empty(), List.of());
   }
+
+  /**
+   * The replicated time of the last entry that a replica has applied, in milliseconds since 1970.
+   */
+  public record Moment(String group, long millis) {}
 
   /** What a group serves by its own state. */
   public record Slots(String group, Ownership ownership) {

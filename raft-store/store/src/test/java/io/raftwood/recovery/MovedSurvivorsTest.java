@@ -115,6 +115,7 @@ class MovedSurvivorsTest {
             .map(group -> new StoredReplicaState(group, 1, number == 2 ? 9 : 8, voters, List.of()))
             .toList(),
         List.of(),
-        Optional.of(http));
+        Optional.of(http),
+        List.of());
   }
 }

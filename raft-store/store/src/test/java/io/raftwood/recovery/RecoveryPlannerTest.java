@@ -268,7 +268,8 @@ class RecoveryPlannerTest {
         facts.map(),
         facts.replicas(),
         List.of(SurvivorState.Slots.ofChild(split)),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   private RecoveryPlan plan(SurvivorState... survivors) {

@@ -90,6 +90,7 @@ public final class AdminCommand extends CommandGroup {
     out.println();
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
+    report.standbys().forEach(out::println);
     status.response().zones().ifPresent(out::println);
     status.response().healing().ifPresent(out::println);
     GrowthReport.remarks(status, calls).forEach(out::println);

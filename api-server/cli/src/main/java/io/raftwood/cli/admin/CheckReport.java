@@ -30,7 +30,7 @@ record CheckReport(List<CheckResponse> groups) {
       return ExitCode.FAILED;
     }
     List<ReplicaHash> all = groups.stream().flatMap(group -> group.replicas().stream()).toList();
-    boolean incomplete = all.isEmpty() || all.stream().anyMatch(one -> one.hash().isEmpty());
+    boolean incomplete = all.isEmpty() || all.stream().anyMatch(ReplicaHash::isMissing);
     return incomplete ? ExitCode.UNAVAILABLE : ExitCode.OK;
   }
 

@@ -52,7 +52,7 @@ final class GuardCommand implements Callable<Integer> {
       @Option(
               names = "--database",
               paramLabel = "N",
-              description = "Only those that used this Redis database. HTTP requests use 0.")
+              description = "Only those that used this database.")
           Optional<Integer> database,
       @Mixin AdminOptions asked) {
     if (database.filter(number -> number < 0 || number >= KvLimits.DATABASES).isPresent()) {

@@ -33,8 +33,10 @@ record NodeDifference(List<InitialNode> missing, List<String> surplus) {
       InitialNode wanted = missing.remove(name);
       String known = name + "=" + member.identity().http() + "/" + member.raft();
       if (wanted == null) {
-        requireDrained(name, member);
-        surplus.add(name);
+        if (!"standby".equals(member.standing())) {
+          requireDrained(name, member);
+          surplus.add(name);
+        }
       } else if (!wanted.toString().equals(known)) {
         throw conflict("the cluster has " + known + ", and addresses cannot change");
       } else if ("leaving".equals(member.standing())) {

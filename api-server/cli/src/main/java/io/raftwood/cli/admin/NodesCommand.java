@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
       "  raftwood admin nodes list",
       "  raftwood admin nodes add n4 --http db4.example:8082 --raft db4.example:9082",
       "  raftwood admin nodes replace n2 n4 --wait      moves all replicas of n2 to n4",
+      "  raftwood admin nodes switch s1 s2 s3 --wait    the standbys become the voters",
       "  raftwood admin nodes drain n2 --wait && raftwood admin nodes remove n2 --wait",
       "",
       "Exit codes: 0 accepted (with --wait: done), 3 unavailable or not done in time,",
@@ -82,9 +83,11 @@ final class NodesCommand extends CommandGroup {
       @Parameters(paramLabel = "NODE", description = "the new node's name") String node,
       @Option(names = "--http", required = true, paramLabel = "HOST:PORT") String http,
       @Option(names = "--raft", required = true, paramLabel = "HOST:PORT") String raft,
+      @Option(names = "--standby", description = "It holds a copy of all data, and never votes.")
+          boolean standby,
       @Mixin WaitOptions wait,
       @Mixin AdminOptions options) {
-    int exitCode = calls(options).change(addition(node, http, raft), Bytes.EMPTY, wait);
+    int exitCode = calls(options).change(addition(node, http, raft, standby), Bytes.EMPTY, wait);
     if (!options.json()) {
       PrintWriter err = spec.commandLine().getErr();
       err.printf(
@@ -96,8 +99,8 @@ final class NodesCommand extends CommandGroup {
     return exitCode;
   }
 
-  private static String addition(String node, String http, String raft) {
-    return "/admin/nodes/add?"
+  private static String addition(String node, String http, String raft, boolean standby) {
+    return (standby ? "/admin/nodes/add-standby?" : "/admin/nodes/add?")
         + String.join(
             "&", parameter("node", node), parameter("http", http), parameter("raft", raft));
   }
@@ -129,6 +132,50 @@ final class NodesCommand extends CommandGroup {
   }
 
   @Command(
+      name = "switch",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Moves all votes to the given nodes, and makes the other active nodes standbys.",
+        "This is the planned switch to another site, or back. Nothing is lost, and it can be repeated."
+      })
+  int switchSite(
+      @Parameters(paramLabel = "NODE", arity = "1..*", split = ",") List<String> nodes,
+      @Mixin ForceOption force,
+      @Mixin EndHistoryOption history,
+      @Mixin WaitOptions wait,
+      @Mixin AdminOptions options) {
+    String query = parameter("to", String.join(",", nodes)) + force.parameter();
+    return calls(options).change(history.addTo("/admin/nodes/switch?" + query), Bytes.EMPTY, wait);
+  }
+
+  @Command(
+      name = "demote",
+      mixinStandardHelpOptions = true,
+      description = "Makes a node a standby, and moves its votes to other nodes.")
+  int demote(
+      @Parameters(paramLabel = "NODE") String node,
+      @Mixin ForceOption force,
+      @Mixin EndHistoryOption history,
+      @Mixin WaitOptions wait,
+      @Mixin AdminOptions options) {
+    String query = parameter("node", node) + force.parameter();
+    return calls(options).change(history.addTo("/admin/nodes/demote?" + query), Bytes.EMPTY, wait);
+  }
+
+  @Command(
+      name = "promote",
+      mixinStandardHelpOptions = true,
+      description =
+          "Makes a standby an active node. Like a new one, it has no data until spread or replace.")
+  int promote(
+      @Parameters(paramLabel = "NODE") String node,
+      @Mixin WaitOptions wait,
+      @Mixin AdminOptions options) {
+    return calls(options)
+        .change("/admin/nodes/promote?" + parameter("node", node), Bytes.EMPTY, wait);
+  }
+
+  @Command(
       name = "replace",
       mixinStandardHelpOptions = true,
       description = "Moves all replicas of a node, which may be down, to another node.")
@@ -147,7 +194,7 @@ final class NodesCommand extends CommandGroup {
       name = "remove",
       mixinStandardHelpOptions = true,
       description = {
-        "Removes a node that has been drained or replaced.",
+        "Removes a standby, or a node that has been drained or replaced.",
         "It leaves the meta group, its process ends with exit code 4, and it is rejected if it"
             + " starts again."
       })
@@ -165,7 +212,7 @@ final class NodesCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Adds and removes nodes so that the cluster has exactly the given ones.",
-        "Changes nothing if a node that would be removed has not been drained.",
+        "Changes nothing if a node that would be removed has not been drained. Standbys stay.",
         "For tools that then give all nodes this list as cluster.initial-nodes, such as the Helm chart."
       })
   int reconcile(
@@ -183,7 +230,7 @@ final class NodesCommand extends CommandGroup {
     }
     for (InitialNode node : difference.missing()) {
       // The tool writes the seed lists and starts the node only after this command.
-      String path = addition(node.name(), node.http().toString(), node.raft().toString());
+      String path = addition(node.name(), node.http().toString(), node.raft().toString(), false);
       calls(options).change(path + "&force=true", Bytes.EMPTY, new WaitOptions());
     }
     return ExitCode.OK;

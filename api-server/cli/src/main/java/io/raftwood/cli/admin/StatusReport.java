@@ -114,6 +114,21 @@ public record StatusReport(ClusterStatus status) {
     return table;
   }
 
+  /** A line for each standby, with its lag. */
+  List<String> standbys() {
+    return status.cluster().nodes().stream()
+        .filter(node -> node.standing().equals("standby"))
+        .map(node ->
+            "standby "
+                + node.identity().name()
+                + ": "
+                + node.vitals()
+                    .flatMap(NodeVitals::lagSeconds)
+                    .map(lag -> String.format(Locale.ROOT, "%.1f s behind", lag))
+                    .orElse("lag unknown"))
+        .toList();
+  }
+
   /** A line for each replica that is copying a snapshot. */
   List<String> copies() {
     List<String> lines = new ArrayList<>();

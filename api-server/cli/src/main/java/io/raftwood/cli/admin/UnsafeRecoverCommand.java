@@ -4,7 +4,6 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
-import io.raftwood.recovery.RecoveryAccount;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryRefusedException;
 import io.raftwood.server.config.ServerConfig;
@@ -94,7 +93,7 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
   private Path recover(UnsafeRecovery recovery) {
     say("looking for the other nodes ...");
     RecoveryPlan plan = recovery.plan();
-    for (String line : RecoveryAccount.lines(plan)) {
+    for (String line : recovery.describe(plan)) {
       recovery.note(line);
       say(line);
     }

@@ -73,7 +73,7 @@ public final class UserCommand extends CommandGroup {
         names = "--role",
         paramLabel = "ROLE[,ROLE...]",
         description =
-            "Any of read, write, admin (default: read,write; all three for the first user).")
+            "Any of read, write, admin, backup (default: read,write; the first user also gets admin).")
     private Optional<String> roles = Optional.empty();
   }
 
@@ -140,7 +140,7 @@ public final class UserCommand extends CommandGroup {
       @Option(
               names = "--role",
               paramLabel = "ROLE[,ROLE...]",
-              description = "Any of read, write, admin (default: the present ones).")
+              description = "Any of read, write, admin, backup (default: the present ones).")
           Optional<String> roles,
       @Mixin UserScope scope,
       @Mixin AdminOptions options) {
@@ -150,7 +150,7 @@ public final class UserCommand extends CommandGroup {
     }
     if (roles.isPresent()
         && !Arrays.stream(roles.get().split(",", -1)).map(Role::of).allMatch(Optional::isPresent)) {
-      throw CommandFailedException.usage("--role takes any of " + ALL_ROLES);
+      throw CommandFailedException.usage("--role takes any of " + ALL_ROLES + ",backup");
     }
     String query =
         "name="

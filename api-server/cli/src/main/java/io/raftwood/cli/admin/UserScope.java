@@ -14,8 +14,7 @@ final class UserScope {
       names = "--databases",
       paramLabel = "N[,N...]|all",
       description =
-          "The Redis databases (0..15) that the user may access. Records, trees and the cache count as 0."
-              + " Default: all; an existing user keeps the present ones.")
+          "The databases (0..15) that the user may access. Default: all; an existing user keeps the present ones.")
   private Optional<String> databases = Optional.empty();
 
   @Option(

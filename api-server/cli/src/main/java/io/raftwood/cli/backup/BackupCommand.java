@@ -67,6 +67,7 @@ public final class BackupCommand extends CommandGroup {
       })
   int save(
       @Mixin RequestFlags options,
+      @Mixin SavedUsers users,
       @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Option(
@@ -89,10 +90,11 @@ public final class BackupCommand extends CommandGroup {
     String name = piped ? "standard output" : file.toString();
     try {
       if (piped) {
-        return new BackupSave(session(options), pace, spec.commandLine().getErr(), at)
+        return new BackupSave(session(options), pace, spec.commandLine().getErr(), at, users)
             .run(new BackupWriter(new BackupOutput.ToPipe(streams.out())), name);
       }
-      return new BackupSave(session(options), pace, out(), at).run(file, BackupOutput.Check.NONE);
+      return new BackupSave(session(options), pace, out(), at, users)
+          .run(file, BackupOutput.Check.NONE);
     } catch (IOException e) {
       throw failure("cannot write " + name, e);
     } finally {
@@ -108,6 +110,7 @@ public final class BackupCommand extends CommandGroup {
               + " same cluster, runs the upload, and records the time in the cluster.")
   int rotate(
       @Mixin RequestFlags options,
+      @Mixin SavedUsers users,
       @Mixin RateOption rate,
       @Option(
               names = "--keep",
@@ -138,7 +141,8 @@ public final class BackupCommand extends CommandGroup {
     try {
       // Old files go before the upload: one that keeps failing must not fill the disk.
       int code =
-          BackupRotation.run(directory, now, keep, file -> saveVerified(options, rate, file));
+          BackupRotation.run(
+              directory, now, keep, file -> saveVerified(options, users, rate, file));
       if (code == ExitCode.OK) {
         upload.ifPresent(step -> step.run(BackupRotation.file(directory, now)));
         schedule.report(BackupSchedule.COMPLETE);
@@ -150,10 +154,10 @@ public final class BackupCommand extends CommandGroup {
   }
 
   /** A run that is killed while it verifies must not leave one backup more than is to be kept. */
-  private int saveVerified(RequestFlags options, RateOption rate, Path file) {
+  private int saveVerified(RequestFlags options, SavedUsers users, RateOption rate, Path file) {
     TransferProgress saving = pace(rate.mibPerSecond(), false);
     try {
-      return new BackupSave(session(options), saving, out(), Optional.empty())
+      return new BackupSave(session(options), saving, out(), Optional.empty(), users)
           .run(
               file,
               reader -> {
@@ -211,7 +215,7 @@ public final class BackupCommand extends CommandGroup {
       @Parameters(paramLabel = "FILE") Path file) {
     try (BackupReader reader = open(file)) {
       Manifest manifest = verify(reader, logged);
-      out().print(manifest.encode().toUtf8());
+      out().print(SavedUsers.concealed(manifest).encode().toUtf8());
       out().flush();
       BackupRestore.requireAllSlots(manifest);
       return ExitCode.OK;

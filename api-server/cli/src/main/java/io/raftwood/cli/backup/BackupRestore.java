@@ -71,7 +71,6 @@ final class BackupRestore {
     long clock = shift.clockMillis(manifest);
     warnOfLead(clock);
     ClusterSummary cluster = ClusterSummary.ask(session);
-    MissingUsers missing = MissingUsers.ask(session, manifest);
     String id = id(manifest, cluster, dropLead);
     // From one group into several is like a first split: unused databases keep their default pins.
     boolean grows = manifest.views().size() == 1 && cluster.groups().size() > 1;
@@ -101,6 +100,9 @@ final class BackupRestore {
     // Behind the data, which is not to be evicted half restored; before the end, so that it
     // resumes.
     new SavedSettings(session).restore(manifest.json(), gaps);
+    // Last, so that no application logs in to half of its data.
+    SavedUsers.restore(session, manifest.json(), out, gaps);
+    MissingUsers missing = MissingUsers.ask(session, manifest);
     session.send(request("end", id));
     report(cluster, shift);
     missing.print(out);

@@ -1,13 +1,10 @@
 package io.raftwood.cli.backup;
 
-import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
@@ -31,9 +28,15 @@ final class BackupSave {
   private final TransferProgress pace;
   private final PrintWriter out;
   private final Optional<PastMoment> at;
+  private final SavedUsers users;
 
   BackupSave(
-      CommandSession session, TransferProgress pace, PrintWriter out, Optional<PastMoment> at) {
+      CommandSession session,
+      TransferProgress pace,
+      PrintWriter out,
+      Optional<PastMoment> at,
+      SavedUsers users) {
+    this.users = users;
     this.session = session;
     this.pace = pace;
     this.out = out;
@@ -117,8 +120,7 @@ final class BackupSave {
     JSONObject facts = new JSONObject();
     facts.put("created", Instant.now().toString());
     facts.put("cluster", cluster.map());
-    ApiRequest users = ApiRequest.read("/admin/users", Target.CLUSTER);
-    facts.put("users", JSON.parseArray(session.send(users).text()));
+    users.save(session, facts);
     if (at.isEmpty()) {
       // Today's limit may be the mistake that is to be undone: a restore would evict the keys
       // again.

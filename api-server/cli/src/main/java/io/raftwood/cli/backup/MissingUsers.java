@@ -1,11 +1,8 @@
 package io.raftwood.cli.backup;
 
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.ClusterStatus;
 import io.raftwood.cli.client.CommandSession;
-import io.raftwood.cli.client.ResponseBody;
-import io.raftwood.cli.client.Target;
 import io.raftwood.cli.text.ShellWord;
 import io.raftwood.server.response.UserResponse;
 import java.io.PrintWriter;
@@ -21,9 +18,7 @@ record MissingUsers(List<JSONObject> users) {
     if (saved.isEmpty()) {
       return new MissingUsers(saved);
     }
-    String listing = session.send(ApiRequest.read("/admin/users", Target.CLUSTER)).text();
-    List<String> present =
-        ResponseBody.list(listing, UserResponse.class).stream().map(UserResponse::name).toList();
+    List<String> present = SavedUsers.present(session).stream().map(UserResponse::name).toList();
     return new MissingUsers(
         saved.stream().filter(user -> !present.contains(user.getString(NAME))).toList());
   }
@@ -31,7 +26,7 @@ record MissingUsers(List<JSONObject> users) {
   /** Prints the commands that create them. */
   void print(PrintWriter out) {
     if (!users.isEmpty()) {
-      out.println("a backup has no passwords; create these users again:");
+      out.println("create these users again:");
     }
     for (JSONObject user : users) {
       out.println(

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     name = "class-data",
     mixinStandardHelpOptions = true,
     description = {
-      "Creates the JVM's AOT cache, which halves the CPU time of later starts.",
+      "Creates the JVM's AOT cache, which saves later starts a third of their CPU time or more.",
       "Runs two temporary nodes under load for 90 seconds, and saves the loaded classes and the"
           + " JIT's method profiles, so nodes also reach full speed sooner.",
       "Run it once after an installation or upgrade; it needs 80 MB. Without it, a node makes a"

@@ -117,6 +117,10 @@ class PlacementCommandsTest {
     run("nodes", "add", "n4", "--http", "h:4", "--raft", "r:4");
     run("nodes", "drain", "n1", "--force");
     run("nodes", "undrain", "n1");
+    run("nodes", "add", "s1", "--standby", "--http", "h:1", "--raft", "h:2");
+    run("nodes", "switch", "s1,s2", "s3");
+    run("nodes", "demote", "n1");
+    run("nodes", "promote", "s1");
     run("nodes", "replace", "n1", "n4");
     run("nodes", "remove", "n1");
     run("nodes", "spread", "--force");
@@ -128,6 +132,10 @@ class PlacementCommandsTest {
             "POST /admin/nodes/add?node=n4&http=h%3A4&raft=r%3A4",
             "POST /admin/nodes/drain?node=n1&force=true",
             "POST /admin/nodes/undrain?node=n1",
+            "POST /admin/nodes/add-standby?node=s1&http=h%3A1&raft=h%3A2",
+            "POST /admin/nodes/switch?to=s1%2Cs2%2Cs3",
+            "POST /admin/nodes/demote?node=n1",
+            "POST /admin/nodes/promote?node=s1",
             "POST /admin/nodes/replace?node=n1&by=n4",
             "POST /admin/nodes/remove?node=n1",
             "POST /admin/groups/spread?force=true",

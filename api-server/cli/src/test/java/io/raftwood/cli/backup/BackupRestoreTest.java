@@ -80,6 +80,21 @@ class BackupRestoreTest {
     }
   }
 
+  @Test
+  void usersThatAreRefusedDoNotKeepTheRestoreFromEnding() throws IOException {
+    Path file = directory.resolve("backup");
+    try (BackupWriter writer = new BackupWriter(file)) {
+      writer.finish(JSONObject.of("groups", List.of(Map.of("revision", 1)), "passwords", "ff"));
+    }
+    try (RunningEndpoint node = RunningEndpoint.start()) {
+      node.isListed();
+      CliRun restore = CliRun.of("backup", "restore", file.toString(), "-e", node.address());
+      assertThat(restore.exitCode()).isEqualTo(1);
+      assertThat(restore.out()).contains("0 written");
+      assertThat(restore.err()).contains("not restored", "users");
+    }
+  }
+
   private static void part(BackupWriter writer, String group, RecordId... ids) throws IOException {
     List<Bytes> items =
         Stream.of(ids)

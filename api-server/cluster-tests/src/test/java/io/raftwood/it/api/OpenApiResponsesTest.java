@@ -206,7 +206,7 @@ class OpenApiResponsesTest {
     JSONObject methods = api.at(api.root(), "paths", path);
     for (String method : methods.keySet()) {
       JSONObject operation = api.at(methods, method);
-      if (!operation.getString("x-role").equals("admin")
+      if (!List.of("admin", "backup").contains(operation.getString("x-role"))
           && !operation.getJSONArray("tags").contains("service")) {
         assertThat(checked).as("paths with a sample").contains(path);
         api.at(operation, "responses", "200", "content")

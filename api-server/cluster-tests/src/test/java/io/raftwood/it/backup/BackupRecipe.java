@@ -107,7 +107,7 @@ final class BackupRecipe {
     return output;
   }
 
-  private String block(String containing) {
+  String block(String containing) {
     return Pattern.compile("(?s)```\\w+\n(.*?)```")
         .matcher(manual)
         .results()

@@ -79,6 +79,26 @@ class BucketRecipeIT {
         .containsExactly(ofDay(1), ofDay(2), ofDay(4), NAME);
   }
 
+  @Test
+  void anEncryptedBackupComesBackAndNothingIsDeleted() throws Exception {
+    String vault =
+        "set -a\n"
+            + recipe
+                .block("RCLONE_CONFIG_VAULT_TYPE")
+                .replace("OBSCURED", "$(rclone obscure words)");
+    String upload =
+        upload("BACKUP_CLUSTER=own").replace("s3:backups/production 2", "vault:daily all");
+    Files.writeString(home.resolve("local/" + ofDay(1)), "data");
+
+    recipe.run(vault + upload.replace(NAME, ofDay(1)) + "\n" + upload);
+
+    assertThat(objects)
+        .hasSize(4)
+        .allSatisfy((name, content) -> assertThat(name + content).doesNotContain("backup", "data"));
+    assertThat(recipe.run(vault + fetch().replace("s3:backups/production", "vault:daily")))
+        .contains(NAME + ": OK");
+  }
+
   private static String ofDay(int day) {
     return NAME.replace("05T", "0" + day + "T");
   }
@@ -101,7 +121,7 @@ class BucketRecipeIT {
 
   private void respond(HttpExchange call) throws IOException {
     String name = call.getRequestURI().getPath().replaceFirst("/backups(/production)?/?", "");
-    String sent = new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    String sent = new String(call.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
     String method = call.getRequestMethod();
     String body =
         switch (method) {
@@ -113,7 +133,7 @@ class BucketRecipeIT {
           case "POST" -> "<Result><UploadId>1</UploadId></Result>";
           default -> name.isEmpty() && method.equals("GET") ? listing() : objects.get(name);
         };
-    byte[] bytes = Objects.toString(body, "").getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = Objects.toString(body, "").getBytes(StandardCharsets.ISO_8859_1);
     call.getResponseHeaders().add("ETag", '"' + ETAG + '"');
     call.getResponseHeaders().add("Last-Modified", "Mon, 05 Jan 2026 02:17:00 GMT");
     call.getResponseHeaders().add("Content-Length", Integer.toString(bytes.length));

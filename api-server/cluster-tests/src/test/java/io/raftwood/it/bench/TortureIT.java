@@ -378,6 +378,16 @@ class TortureIT {
         .contains("FAILED service: hung-sync at leader");
   }
 
+  @Test
+  @Tag("release")
+  void clientsSeeNothingWrongWhileLeadersBecomeStandbys() throws Exception {
+    TortureProcess.Ending ending =
+        TortureProcess.run(
+            directory, "--seed", SEED, "--fault", "standby", "--every-fault", "--duration", "60");
+    TestSettings.say(NAME, ending.text());
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+  }
+
   /** Negative control: without it a green run says nothing about who can be elected. */
   @Test
   @Tag("release")

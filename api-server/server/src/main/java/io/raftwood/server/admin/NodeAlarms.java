@@ -6,6 +6,7 @@ import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.ReplicaStatus.Role;
@@ -43,7 +44,10 @@ public record NodeAlarms(
       boolean here = node.node().equals(self);
       String space = here ? disk.reason() : disk.reasons().of(node.figures());
       if (!node.up() && !here) {
-        alarms.add(down(node, space));
+        // Alerts count these against the majority. A standby has an alarm of its own.
+        if (cluster.node(node.node()).filter(NodeRecord::isStandby).isEmpty()) {
+          alarms.add(down(node, space));
+        }
       } else if (node.figures().space() != DiskSpace.AMPLE) {
         alarms.add(new Alarm("disk:" + node.node(), space));
       }

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.LevelAdmin;
+import io.raftwood.admin.StandbyHealth;
 import io.raftwood.server.settings.BuildVersion;
 import io.raftwood.tls.TlsIdentity;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class NodeMetrics {
           "healing",
           "history",
           "stall",
+          "standby",
           "test-faults",
           "time",
           "writes",
@@ -38,6 +40,33 @@ public final class NodeMetrics {
   public static void register(ClusterAdmin admin, PrometheusRegistry registry) {
     register(admin::alarms, registry);
     registerLevel(admin.levels(), registry);
+    registerStandbys(admin, registry);
+  }
+
+  private static void registerStandbys(ClusterAdmin admin, PrometheusRegistry registry) {
+    GaugeWithCallback.builder()
+        .name("raftwood_standby")
+        .help("1 if this node is a standby.")
+        .callback(callback ->
+            callback.call(
+                admin.clusterMap().filter(map -> map.isStandby(admin.controls().node())).isPresent()
+                    ? 1
+                    : 0))
+        .register(registry);
+    GaugeWithCallback.builder()
+        .name("raftwood_standby_lag_seconds")
+        .help("The age of the oldest write that a standby may lack; +Inf if that is unknown.")
+        .labelNames("standby")
+        .callback(callback ->
+            admin
+                .standbys()
+                .map(StandbyHealth::lags)
+                .orElse(Map.of())
+                .forEach((node, lag) ->
+                    callback.call(
+                        lag.map(known -> known.toMillis() / 1e3).orElse(Double.POSITIVE_INFINITY),
+                        node)))
+        .register(registry);
   }
 
   static void register(Supplier<List<Alarm>> alarms, PrometheusRegistry registry) {

@@ -135,7 +135,7 @@ public final class Readiness {
   private HealthCheck stalled(DiskWatch.Verdict disk) {
     boolean everywhere =
         disk.sounder().isEmpty()
-            && cluster.nodes().stream()
+            && cluster.primaries().stream()
                 .anyMatch(node -> !node.name().equals(self) && board.mayBeUp(node.name()));
     return new HealthCheck(
         "disk",

@@ -3,7 +3,6 @@ package io.raftwood.server.http;
 import io.raftwood.server.client.AuditEvent;
 import io.raftwood.server.client.AuditLog;
 import io.raftwood.server.client.Outcome;
-import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Route;
@@ -21,7 +20,7 @@ final class AuditedRequest {
       List.of(
           ("name roles databases channels rule node by http raft before group groups voters slot"
                   + " database db limit policy epoch logger level revision pins hash-tags family"
-                  + " millis force end-history index time backup lost zones unused")
+                  + " millis force end-history index time backup lost zones unused to")
               .split(" ", 0));
 
   /** These change nothing, but open a view from which all data can be read. */
@@ -54,7 +53,7 @@ final class AuditedRequest {
 
   static boolean covers(Route route) {
     return (route.changes() || COPIES.contains(route.operation()))
-        && (route.access() == Access.ADMIN || route.access() == Access.FIRST_USER);
+        && route.access().isAdministrative();
   }
 
   void judged(String provedUser, Outcome verdict) {

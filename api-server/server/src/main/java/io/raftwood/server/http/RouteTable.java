@@ -31,6 +31,7 @@ import io.raftwood.server.http.admin.ServiceHandler;
 import io.raftwood.server.http.admin.SlotTableHandler;
 import io.raftwood.server.http.admin.SlowLogHandler;
 import io.raftwood.server.http.admin.TimeHandler;
+import io.raftwood.server.http.admin.UserBackupHandler;
 import io.raftwood.server.http.admin.UserHandler;
 import io.raftwood.server.http.admin.WhoAmIHandler;
 import io.raftwood.server.http.batch.BatchHandler;
@@ -203,6 +204,7 @@ record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
                 longReads)
             .routes(),
         new UserHandler(admin, passwords, access, shared.access().check().oldPasswords()).routes(),
+        new UserBackupHandler(admin).routes(),
         new WhoAmIHandler(shared.access()).routes());
   }
 

@@ -90,7 +90,7 @@ public final class FirstUser {
     AuthConfig auth = config.auth();
     if (adminMissing()) {
       Path file = auth.adminPasswordFile().orElseThrow();
-      create(new Account(UserRule.FIRST, ADMIN, EnumSet.allOf(Role.class), file));
+      create(new Account(UserRule.FIRST, ADMIN, Role.FULL, file));
     } else if (appMissing()) {
       if (users.get().find(auth.appUser()).isPresent()) {
         appSettled = true;

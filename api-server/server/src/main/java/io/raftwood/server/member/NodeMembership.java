@@ -239,7 +239,11 @@ public final class NodeMembership implements AutoCloseable {
     loops.start(
         tasks::every,
         new HelloRequest(self, wishes.plan()),
-        group -> snapshots.take(Optional.of(group), JobProgress.whileAdvancing(SNAPSHOT_PATIENCE)),
+        group ->
+            snapshots.take(
+                Optional.of(group),
+                cluster.primaries(),
+                JobProgress.whileAdvancing(SNAPSHOT_PATIENCE)),
         () -> sendReport(false),
         retirement -> retire(retirement, member));
     RemovalWatch removal = removalWatch(self);

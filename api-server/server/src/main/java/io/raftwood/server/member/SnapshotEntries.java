@@ -1,6 +1,5 @@
 package io.raftwood.server.member;
 
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.KernelCommand;
@@ -15,7 +14,7 @@ import java.util.concurrent.Executor;
  * new index for its next snapshot.
  */
 public record SnapshotEntries(ReplicaHost replicas, RequestRouter router, Executor replies) {
-  private static final Command NOTHING = new KernelCommand.Raise(0, 0).toCommand();
+
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Requests the entries that are needed; does not block. */
@@ -24,7 +23,7 @@ public record SnapshotEntries(ReplicaHost replicas, RequestRouter router, Execut
       if (replica.snapshots().takeWishForEntry()) {
         RequestOptions options = RequestOptions.linearizable(Deadline.after(PATIENCE), replies);
         // If it fails, the replica's next snapshot asks again.
-        var unused = router.write(replica.group(), NOTHING, options);
+        var unused = router.write(replica.group(), KernelCommand.Raise.NOTHING, options);
       }
     }
   }

@@ -18,6 +18,7 @@ import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.StoredReplicaState;
+import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.raft.jraft.JRaftRuntime;
@@ -35,6 +36,7 @@ import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.replica.TreeMetrics;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.storage.Tablet;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import java.time.Duration;
@@ -76,7 +78,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     runtime =
         new JRaftRuntime(
             ConfigTranslation.address(config.raft().endpoint()),
-            NodeTls.of(config, identity, known));
+            NodeTls.of(config, identity, known, data));
     replicas =
         new ReplicaHost(
             runtime,
@@ -168,7 +170,24 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         map,
         splits.withSeeds(remains),
         splits.slots(remains),
-        listed ? Optional.empty() : Optional.of(configured.http()));
+        listed ? Optional.empty() : Optional.of(configured.http()),
+        map.filter(this::tellsMoments).isPresent()
+            ? remains.stream().map(this::moment).toList()
+            : List.of());
+  }
+
+  /** Time is logged each second only for standbys, and an interrupted recovery has advanced it. */
+  private boolean tellsMoments(ClusterMap map) {
+    return !map.standbys().isEmpty()
+        && data.current().clusterId().equals(Optional.of(map.clusterId()))
+        && !new RecoveryMark(data.path()).exists();
+  }
+
+  /** The log may go further, but with entries of a leader that was deposed. */
+  private SurvivorState.Moment moment(StoredReplicaState replica) {
+    try (Tablet tablet = tablets.open(replica.group())) {
+      return new SurvivorState.Moment(replica.group(), Position.read(tablet).clockMillis());
+    }
   }
 
   /** Messages to and from the other survivors. */
@@ -185,7 +204,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   public String execute(RecoveryStep step, RecoveryPlan plan) {
     return switch (step.kind()) {
       case ADOPT -> adopt(plan);
-      case LEAD -> lead(step.group(), plan);
+      case LEAD, LEAD_WITH_LOG -> lead(step, plan);
       case DISCARD -> discard(step.group(), plan);
       case FINISH -> {
         new RecoveryMark(data.path()).clear();
@@ -200,6 +219,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       throw new RecoveryRefusedException("the plan does not name node '" + self.name() + "'");
     }
     data.raise(FeatureLevel.OLDEST_SERVED);
+    self.clusterId().filter(former -> !hasAdopted(plan)).ifPresent(data::succeed);
     data.save(self.formed(plan.formation(), self.index()));
     return "belongs to cluster " + plan.formation().clusterId();
   }
@@ -221,7 +241,8 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     return group + " is deleted on this node";
   }
 
-  private String lead(String group, RecoveryPlan plan) {
+  private String lead(RecoveryStep step, RecoveryPlan plan) {
+    String group = step.group();
     if (!plan.isChosen(group, facts.node()) || !hasAdopted(plan)) {
       throw new RecoveryRefusedException("nobody planned that " + facts.node() + " leads " + group);
     }
@@ -230,7 +251,8 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     replicas.start(group, new JoinOutcome.Joined(data.current(), Optional.empty()));
     try {
       JRaftGroup replica = replicas.replica(group).orElseThrow();
-      new SoleVoter(replica, facts.peer(), machines.machines(group)).recover(plan);
+      new SoleVoter(replica, facts.peer(), machines.machines(group))
+          .recover(plan, step.kind() == RecoveryStep.Kind.LEAD_WITH_LOG);
       splits.seeds().groups().stream()
           .filter(child ->
               splits.seeds().origin(child).parent().equals(group)

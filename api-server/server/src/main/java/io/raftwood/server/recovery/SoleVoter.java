@@ -40,8 +40,12 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
   private static final Duration STEP_TIME = Duration.ofSeconds(60);
   private static final long POLL_MILLIS = 50;
 
-  /** Takes the lead, and brings the group to what {@code plan} says. */
-  void recover(RecoveryPlan plan) {
+  /**
+   * Takes the lead, and brings the group to what {@code plan} says.
+   *
+   * @param splitsApplied whether all survivors have applied the splits in its log
+   */
+  void recover(RecoveryPlan plan, boolean splitsApplied) {
     // The attempts to raise an old group can fill a gap in its log unnoticed.
     boolean old = replica.level() < FeatureLevel.OLDEST_SERVED;
     BusyReplica.whenFree(replica.control()::voteAlone);
@@ -56,7 +60,7 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
       catchUp(InitialPlacement.of(plan.formation()), plan.sharding().orElse(Sharding.INITIAL));
     }
     BusyReplica.whenFree(replica.control()::snapshot);
-    if (lost || old || plan.sharding().isPresent()) {
+    if (lost || old || plan.sharding().isPresent() && !splitsApplied) {
       // The second snapshot truncates the log that the first one replaces. No other replica may
       // take a seed from a split in that log.
       BusyReplica.whenFree(replica.control()::snapshot);

@@ -12,6 +12,7 @@ import io.raftwood.membership.join.HelloRequest;
 import io.raftwood.membership.join.HelloResponse;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.recovery.Recovery;
+import io.raftwood.recovery.RecoveryAccount;
 import io.raftwood.recovery.RecoveryMark;
 import io.raftwood.recovery.RecoveryMessages;
 import io.raftwood.recovery.RecoveryPlan;
@@ -42,6 +43,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Unsafe recovery, run on a survivor after a group has lost its majority. It holds the data
@@ -112,9 +114,20 @@ public final class UnsafeRecovery implements AutoCloseable {
       }
       silent.removeIf(this::assists);
     }
-    List<SurvivorState> facts = new ArrayList<>(List.of(node.facts()));
-    others.forEach(survivor -> facts.add(survivor.facts()));
-    return RecoveryPlanner.plan(facts, this::randomId, new RecoveryMark(data.path()).exists());
+    return RecoveryPlanner.plan(
+        survivors(), this::randomId, new RecoveryMark(data.path()).exists());
+  }
+
+  private List<SurvivorState> survivors() {
+    return Stream.concat(Stream.of(node), others.stream()).map(Survivor::facts).toList();
+  }
+
+  /** What an operator has to know before confirming {@code plan}. */
+  public List<String> describe(RecoveryPlan plan) {
+    return Stream.concat(
+            RecoveryAccount.lines(plan).stream(),
+            RecoveryAccount.moments(plan, survivors()).stream())
+        .toList();
   }
 
   /** Whether {@code other} assists; a node that runs as a server aborts the recovery. */

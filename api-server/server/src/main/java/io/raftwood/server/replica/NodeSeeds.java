@@ -1,6 +1,7 @@
 package io.raftwood.server.replica;
 
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.SplitEvent;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.Seeds;
@@ -13,12 +14,14 @@ public final class NodeSeeds implements SplitHost {
   public static final String DIRECTORY = "seeds";
 
   private final Seeds seeds;
+  private final NodeAddress self;
   private final ClusterDirectory cluster;
   private volatile Runnable onSeed = () -> {};
   private volatile boolean recovering;
 
   /** Keeps the seeds next to {@code raft}, the directory of the Raft state. */
-  NodeSeeds(Path raft, ClusterDirectory cluster) {
+  NodeSeeds(Path raft, NodeAddress self, ClusterDirectory cluster) {
+    this.self = self;
     this.seeds = new Seeds(raft.resolveSibling(DIRECTORY));
     this.cluster = cluster;
     seeds.sweep();
@@ -38,6 +41,14 @@ public final class NodeSeeds implements SplitHost {
     seeds.take(new Seeds.Origin(parent, split), tablet);
     SplitEvent.SEEDED.log(parent, split.child());
     onSeed.run();
+  }
+
+  @Override
+  public boolean learnsAllGroups() {
+    return !recovering
+        && cluster.map().stream()
+            .flatMap(map -> map.standbys().stream())
+            .anyMatch(node -> node.raft().equals(self));
   }
 
   @Override

@@ -113,7 +113,7 @@ public final class ReplicaHost
     this.cluster = cluster;
     this.budget = budget;
     this.faults = faults;
-    this.seeds = new NodeSeeds(disk.raft(), cluster);
+    this.seeds = new NodeSeeds(disk.raft(), runtime.address(), cluster);
   }
 
   public GroupMachines machines() {
@@ -169,7 +169,7 @@ public final class ReplicaHost
       if (data
           && !running.containsKey(group.name())
           && group.runsOn(self, directoryOf(group.name()).hasWholeReplica())
-          && !awaitsSeed(group)) {
+          && !awaitsSeed(map, group, self)) {
         start(group.name(), joined);
       }
     }
@@ -188,12 +188,25 @@ public final class ReplicaHost
     seeded.forEach(group -> seeds.stored().delete(group, directoryOf(group)));
   }
 
-  /** Whether a replica here is about to split {@code group} off: that spares it a copy. */
-  private boolean awaitsSeed(GroupRecord group) {
-    return running.values().stream()
+  /**
+   * Whether a replica here is about to split {@code group} off: that spares it a copy. A standby's
+   * may be far behind the map.
+   */
+  private boolean awaitsSeed(ClusterMap map, GroupRecord group, String self) {
+    boolean lags =
+        map.isStandby(self)
+            && map.sharding()
+                .originOf(group.name())
+                .filter(split ->
+                    replica(split.parent())
+                        .map(parent -> parent.ownership().epoch() < split.slotEpoch())
+                        .orElse(true))
+                .isPresent();
+    boolean prepares =
+        running.values().stream()
             .map(JRaftGroup::ownership)
-            .anyMatch(parent -> parent.isPreparing() && parent.cut() == group.firstSlot())
-        && !directoryOf(group.name()).exists();
+            .anyMatch(parent -> parent.isPreparing() && parent.cut() == group.firstSlot());
+    return (lags || prepares) && !directoryOf(group.name()).exists();
   }
 
   public synchronized void start(String group, JoinOutcome.Joined joined) {

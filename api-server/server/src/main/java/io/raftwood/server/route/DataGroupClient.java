@@ -15,7 +15,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.slot.SlotRange;
 import io.raftwood.slot.SlotRule;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -70,18 +69,17 @@ public final class DataGroupClient implements ReplicatedKvGroups.Client {
   }
 
   private static KvGroups.Group group(GroupRecord group, Sharding sharding) {
-    List<String> hosts = new ArrayList<>(group.voters());
-    hosts.addAll(group.learners());
+
     return new KvGroups.Group(
         group.name(),
         new SlotRange(group.firstSlot(), group.endSlot()),
-        hosts,
+        group.voters(),
         sharding.originOf(group.name()).isPresent());
   }
 
   @Override
   public List<String> nodes() {
-    return cluster.nodes().stream().map(NodeRecord::name).toList();
+    return cluster.primaries().stream().map(NodeRecord::name).toList();
   }
 
   @Override

@@ -8,9 +8,9 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.routing.GroupLocator;
 import io.raftwood.slot.RoutingKey;
 import io.raftwood.slot.SlotSpan;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Locates groups and their leaders, from the cluster map and the nodes' reports. */
 public final class DirectoryLocator implements GroupLocator {
@@ -76,15 +76,14 @@ public final class DirectoryLocator implements GroupLocator {
 
   @Override
   public List<String> hostsOf(String group) {
-    List<String> hosts = new ArrayList<>();
-    cluster
-        .routingMap()
-        .flatMap(map -> map.group(group))
-        .ifPresent(record -> {
-          hosts.addAll(record.voters());
-          hosts.addAll(record.learners());
-        });
-    return hosts;
+    return cluster.routingMap().stream()
+        .flatMap(map ->
+            map.group(group).stream()
+                .flatMap(record ->
+                    Stream.concat(
+                        record.voters().stream(),
+                        record.learners().stream().filter(node -> !map.isStandby(node)))))
+        .toList();
   }
 
   @Override

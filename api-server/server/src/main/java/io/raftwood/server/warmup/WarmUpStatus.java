@@ -64,6 +64,7 @@ public final class WarmUpStatus {
   /** A node can catch up before the first report reaches it: an unheard node may be warm. */
   private boolean isAnotherWarmNode(NodeRecord node) {
     return !node.name().equals(self)
+        && !node.isStandby()
         && board.mayBeUp(node.name())
         && !board.warming().contains(node.name());
   }

@@ -10,6 +10,8 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.server.client.access.CredentialCheckTest;
 import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.client.settings.HustdbDialect;
+import io.raftwood.server.http.call.Access;
+import io.raftwood.server.http.call.Route;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -273,6 +275,23 @@ class AccessEndpointsTest {
     for (String path : List.of("/admin/users", "/admin/status", "/metrics")) {
       String body = new String(ask("GET", path, "a:pa").body(), StandardCharsets.UTF_8);
       assertThat(body).as(path).doesNotContain(hash).doesNotContain(hash.substring(0, 16));
+    }
+  }
+
+  @Test
+  void theBackupRoleReachesWhatABackupNeedsAndNothingElse() throws IOException {
+    user("root", "pr", Role.ADMIN);
+    user("job", "pj", Role.BACKUP);
+    Set<String> shared = Set.of("/admin/status", "/admin/json", "/admin/databases");
+
+    for (Route route : server.endpoint.routes().plain().all()) {
+      if (route.access() != Access.FREE && route.access() != Access.USER) {
+        int status =
+            ask(route.method().isEmpty() ? "GET" : route.method(), route.path(), "job:pj").status();
+        assertThat(status != 403)
+            .as(route.path())
+            .isEqualTo(route.path().startsWith("/admin/backup/") || shared.contains(route.path()));
+      }
     }
   }
 

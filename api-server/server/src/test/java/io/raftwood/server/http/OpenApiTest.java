@@ -66,7 +66,12 @@ class OpenApiTest {
 
   private static String served(Route route) {
     String method = route.method().isEmpty() ? "any" : route.method().toLowerCase(Locale.ROOT);
-    String access = route.access().role().map(Enum::name).orElse(route.access().name());
+    String access =
+        switch (route.access()) {
+          case READ_ANYWHERE -> "READ";
+          case FIRST_USER -> "ADMIN";
+          default -> route.access().name();
+        };
     String body = route.takesBody() ? " with a body" : "";
     return method + " " + access.toLowerCase(Locale.ROOT) + body;
   }

@@ -32,6 +32,10 @@ class PlacementEndpointsTest {
     for (String path :
         List.of(
             "nodes/add?node=n4&http=h%3A1&raft=h:2",
+            "nodes/add-standby?node=n5&http=h:3&raft=h:4",
+            "nodes/demote?node=n1",
+            "nodes/promote?node=n5",
+            "nodes/switch?to=n4,n5",
             "nodes/remove?node=n1",
             "nodes/drain?node=n1&force=true",
             "nodes/undrain?node=n1",
@@ -44,7 +48,11 @@ class PlacementEndpointsTest {
     }
     assertThat(server.admin.changes())
         .containsExactly(
-            "Add[node=n4, http=h:1, raft=h:2]",
+            "Add[node=n4, http=h:1, raft=h:2, standby=false]",
+            "Add[node=n5, http=h:3, raft=h:4, standby=true]",
+            "Demote[node=n1]",
+            "Promote[node=n5]",
+            "Switch[nodes=[n4, n5]]",
             "Remove[node=n1]",
             "Drain[node=n1] by force",
             "Undrain[node=n1]",

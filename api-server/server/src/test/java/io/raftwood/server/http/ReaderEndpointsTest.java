@@ -48,10 +48,7 @@ class ReaderEndpointsTest {
     AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
     try (TestServer server = new TestServer(TestServer.settings().with(access))) {
       PasswordHash hash = PasswordHash.of(Bytes.utf8("secret"), 1_000, SALT);
-      server
-          .admin
-          .meta()
-          .propose(new UsersCommand.PutUser(UserRule.ANY, "root", Set.of(Role.values()), hash));
+      server.admin.meta().propose(new UsersCommand.PutUser(UserRule.ANY, "root", Role.FULL, hash));
       server
           .admin
           .meta()

@@ -105,6 +105,11 @@ final class AdminEndpoints {
     ask("POST", "/admin/groups/place?" + query, TIMEOUT);
   }
 
+  /** Requests a change of a node; throws if that is rejected or fails. */
+  void change(String verb, String node) throws IOException {
+    ask("POST", "/admin/nodes/" + verb + "?force=true&end-history=true&node=" + node, TIMEOUT);
+  }
+
   /** Begins a split; throws if it is rejected or fails. */
   void split(String group, int cut) throws IOException {
     ask(

@@ -100,6 +100,12 @@ public final class Placements {
     admin.get(asked).place(group, voters, force);
   }
 
+  /** Asks one node to demote or promote {@code node}; returns true, or throws. */
+  public boolean change(int asked, String verb, String node) throws IOException {
+    admin.get(asked).change(verb, node);
+    return true;
+  }
+
   /** Whether exactly these nodes vote in {@code group}, according to any node. */
   public boolean placed(String group, List<String> voters) throws IOException {
     for (int node = 0; node < admin.size(); node++) {
@@ -113,7 +119,7 @@ public final class Placements {
   }
 
   /** Whether all groups have their original voters; requests them where others are desired. */
-  boolean restored() throws IOException {
+  public boolean restored() throws IOException {
     return restored(groups(0), (group, voters) -> place(0, group, voters, false));
   }
 

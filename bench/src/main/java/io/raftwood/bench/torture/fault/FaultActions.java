@@ -65,6 +65,7 @@ final class FaultActions {
       case PIN -> PinFaults.disturbed(strike);
       case FAILOVER -> LeaderDeath.measure(strike);
       case RESTART_UNAPPLIED -> UnappliedLog.restart(strike);
+      case STANDBY -> VoterChangeFaults.standby(strike);
       case PROMOTE_RESTARTED -> VoterChangeFaults.promoteRestarted(strike);
       default -> throw new IllegalArgumentException(kind + " is no sequence");
     };

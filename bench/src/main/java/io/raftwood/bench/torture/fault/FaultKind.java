@@ -86,6 +86,8 @@ public enum FaultKind {
   RESTART_UNAPPLIED(Means.SEQUENCE),
   /** A restarted learner becomes a voter, and then only it can lead. */
   PROMOTE_RESTARTED(Means.SEQUENCE),
+  /** The leader of a group becomes a standby, is restarted, and votes again. */
+  STANDBY(Means.SEQUENCE),
   /** A data group splits, and between two steps nodes are killed, paused, cut off or wiped. */
   SPLIT(Means.SEQUENCE),
   /** A data group splits, whatever else happens meanwhile. */

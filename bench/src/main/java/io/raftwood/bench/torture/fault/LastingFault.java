@@ -77,6 +77,7 @@ public record LastingFault(FaultKind kind, Target target) {
           SPLIT_CHANGE,
           RESTART_UNAPPLIED,
           PROMOTE_RESTARTED,
+          STANDBY,
           SPLIT,
           PLAIN_SPLIT,
           PIN,

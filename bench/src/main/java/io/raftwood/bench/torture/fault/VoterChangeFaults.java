@@ -2,6 +2,7 @@ package io.raftwood.bench.torture.fault;
 
 import io.raftwood.bench.torture.cluster.ObservedPlacement;
 import io.raftwood.bench.torture.cluster.ObservedReplica;
+import io.raftwood.bench.torture.cluster.Placements;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.network.Link;
 import io.raftwood.bench.torture.timeline.Waits;
@@ -59,6 +60,33 @@ final class VoterChangeFaults {
   static String promoteRestarted(FaultContext strike) throws IOException {
     strike.awaitWhole();
     return new VoterChangeFaults(strike).promoteRestarted();
+  }
+
+  /** Makes a leader a standby, restarts it, and gives it its votes back. */
+  static String standby(FaultContext strike) throws IOException {
+    strike.awaitWhole();
+    return new VoterChangeFaults(strike).standby();
+  }
+
+  private String standby() throws IOException {
+    String name = cluster.name(leader);
+    Placements placements = cluster.placements();
+    if (!Waits.until(GOES_ON_LIMIT, () -> placements.change(strike.anyNode(), "demote", name))) {
+      throw new FaultNotDoneException("no node accepted the change");
+    }
+    if (!Waits.until(
+        PLACED_LIMIT, () -> placement().done() && placement().learners().contains(name))) {
+      cluster.processes().surprise(leader, "was demoted, and does not learn " + group);
+    }
+    cluster.processes().kill(leader);
+    cluster.processes().launch(leader);
+    strike.moment(strike.length());
+    if (!Waits.until(
+        PLACED_LIMIT,
+        () -> placements.change(strike.anyNode(), "promote", name) && placements.restored())) {
+      cluster.processes().surprise(leader, "was a standby, and did not get its votes back");
+    }
+    return name + ", the leader of " + group;
   }
 
   private String split() throws IOException {

@@ -15,6 +15,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.CacheRosterCommand.BeginCacheEpoch;
 import io.raftwood.cluster.command.CacheRosterCommand.RecordCacheVoters;
@@ -60,6 +61,7 @@ import java.util.Set;
 
 /** Encodes the meta group's commands, as specified in {@code docs/internals/formats}. */
 public final class ClusterCommandCodec {
+  private static final int PUT_USER = 20;
   private static final int REVOKE_CERTIFICATES = 28;
   private static final int PUT_CONFINED_USER = 29;
   private static final int CONFINE_USER = 30;
@@ -73,6 +75,8 @@ public final class ClusterCommandCodec {
   private static final int END_HEALING = 36;
   private static final int ADOPT_DEFAULTS = 37;
   private static final int SET_JSON = 38;
+  private static final int ADD_STANDBY = 39;
+  private static final int PLACE_STANDBYS = 43;
 
   /** Tags from this one on concern the sharding. */
   private static final int CHANGE_SPLIT = 50;
@@ -117,19 +121,18 @@ public final class ClusterCommandCodec {
                       f.field(RecordStart::incarnation, ID),
                       f.counter(RecordStart::starts)))
           .add(
-              4,
+              PLACE_STANDBYS,
               ChangePlacement.class,
-              f ->
-                  new ChangePlacement(
-                      f.list(ChangePlacement::marks, MARK),
-                      f.list(ChangePlacement::groups, PREFERENCE),
-                      f.counter(ChangePlacement::expectedEpoch)))
+              command ->
+                  command.marks().stream().anyMatch(mark -> mark.standing() == MemberState.STANDBY),
+              ClusterCommandCodec::placement)
+          .add(4, ChangePlacement.class, ClusterCommandCodec::placement)
           .add(
               PUT_EXTENDED_USER,
               PutUser.class,
               user -> user.channels().isPresent() || user.rule() == UserRule.ROTATE,
               ClusterCommandCodec::extendedUser)
-          .add(20, PutUser.class, user -> user.databases().isEmpty(), f -> user(f, false))
+          .add(PUT_USER, PutUser.class, user -> user.databases().isEmpty(), f -> user(f, false))
           .add(PUT_CONFINED_USER, PutUser.class, f -> user(f, true))
           .add(
               CONFINE_USER,
@@ -158,14 +161,8 @@ public final class ClusterCommandCodec {
                       f.counter(RedeemTableId::id),
                       f.list(RedeemTableId::preferences, PREFERENCE),
                       f.counter(RedeemTableId::expectedEpoch)))
-          .add(
-              24,
-              AddNode.class,
-              f ->
-                  new AddNode(
-                      f.field(AddNode::name, NAME),
-                      f.field(AddNode::http, ADDRESS),
-                      f.field(AddNode::raft, ADDRESS)))
+          .add(ADD_STANDBY, AddNode.class, AddNode::standby, f -> addition(f, true))
+          .add(24, AddNode.class, f -> addition(f, false))
           .add(25, RemoveNode.class, f -> new RemoveNode(f.field(RemoveNode::name, NAME)))
           .add(26, ForgetNode.class, f -> new ForgetNode(f.field(ForgetNode::name, NAME)))
           .add(
@@ -287,9 +284,40 @@ public final class ClusterCommandCodec {
 
   /** The lowest feature level that has the encoded {@code command}. */
   public static int level(Bytes command) {
-    return command.length() > 1 && command.at(1) == SET_DEFAULT_PINS
-        ? Feature.HTTP_DATABASES.level()
-        : FeatureLevel.FIRST;
+    return switch (command.length() > 1 ? command.at(1) : 0) {
+      case SET_DEFAULT_PINS -> Feature.HTTP_DATABASES.level();
+      case ADD_STANDBY, PLACE_STANDBYS -> Feature.STANDBYS.level();
+      case PUT_USER, PUT_CONFINED_USER, PUT_EXTENDED_USER, CHANGE_USER ->
+          grantsBackups(command) ? Feature.BACKUP_ROLE.level() : FeatureLevel.FIRST;
+      default -> FeatureLevel.FIRST;
+    };
+  }
+
+  private static boolean grantsBackups(Bytes command) {
+    try {
+      return switch (decode(command)) {
+        case PutUser put -> put.roles().contains(Role.BACKUP);
+        case ChangeUser user -> user.change().roles().orElse(Set.of()).contains(Role.BACKUP);
+        default -> false;
+      };
+    } catch (MalformedBytesException _) {
+      return false;
+    }
+  }
+
+  private static ChangePlacement placement(Fields<ChangePlacement> f) {
+    return new ChangePlacement(
+        f.list(ChangePlacement::marks, MARK),
+        f.list(ChangePlacement::groups, PREFERENCE),
+        f.counter(ChangePlacement::expectedEpoch));
+  }
+
+  private static AddNode addition(Fields<AddNode> f, boolean standby) {
+    return new AddNode(
+        f.field(AddNode::name, NAME),
+        f.field(AddNode::http, ADDRESS),
+        f.field(AddNode::raft, ADDRESS),
+        standby);
   }
 
   private static PutUser user(Fields<PutUser> f, boolean withDatabases) {

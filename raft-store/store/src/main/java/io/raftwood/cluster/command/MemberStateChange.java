@@ -7,7 +7,7 @@ import io.raftwood.cluster.MemberState;
  * A change of a node's standing.
  *
  * @param node the node's name
- * @param standing {@code ACTIVE} or {@code DRAINING}; a node leaves only by {@link
+ * @param standing any but {@code LEAVING}: a node leaves only by {@link
  *     MembershipCommand.RemoveNode}
  */
 public record MemberStateChange(String node, MemberState standing) {

@@ -71,10 +71,17 @@ public sealed interface MembershipCommand extends ClusterCommand {
    * @param name a name that no node has
    * @param http where clients will reach it
    * @param raft where the other nodes will reach it
+   * @param standby whether it is one, and so hosts the data groups too; from feature level 10
    */
-  record AddNode(String name, NodeAddress http, NodeAddress raft) implements MembershipCommand {
+  record AddNode(String name, NodeAddress http, NodeAddress raft, boolean standby)
+      implements MembershipCommand {
     public AddNode {
       ClusterFields.checkName(name);
+    }
+
+    /** Adds an active node. */
+    public AddNode(String name, NodeAddress http, NodeAddress raft) {
+      this(name, http, raft, false);
     }
 
     @Override
@@ -85,7 +92,7 @@ public sealed interface MembershipCommand extends ClusterCommand {
 
   /**
    * Removes a node: it leaves the meta group, and then the map by {@link ForgetNode}. Refused while
-   * it should host a replica of another group. Repeating it changes nothing.
+   * it should vote in another group. Repeating it changes nothing.
    */
   record RemoveNode(String name) implements MembershipCommand {
     public RemoveNode {

@@ -15,7 +15,7 @@ public sealed interface PlacementCommand extends ClusterCommand {
    * node that is new to a group must have registered itself and be active once the marks are made;
    * below feature level 9, the meta group's voters can only be put in another order.
    *
-   * @param marks nodes that are to be drained or undrained
+   * @param marks nodes that get another standing; that of a standby from feature level 10
    * @param groups distinct groups with all their voters; a learner among these stops being one
    * @param expectedEpoch the map's epoch that the change was planned on; 0 = any
    */

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the meta group on all nodes: up to five voters, and the others as learners. Part of the log
- * format: applied whenever a node is added, registers itself, or goes.
+ * Keeps the meta group on all nodes: up to five voters, and the others as learners. Standbys learn
+ * the data groups too. Part of the log format: applied whenever a node is added, registers itself,
+ * or goes.
  */
 public final class MetaVoters {
   /** The most voters of the meta group. */
@@ -56,7 +57,20 @@ public final class MetaVoters {
     int seats = Feature.CHOSEN_SEATS.isEnabledAt(level) ? 1 : MAX;
     return groups.stream()
         .map(group ->
-            group.name().equals(ClusterMap.META_GROUP) ? among(nodes, group, seats) : group)
+            group.name().equals(ClusterMap.META_GROUP)
+                ? among(nodes, group, seats)
+                : withStandbys(nodes, group))
         .toList();
+  }
+
+  private static GroupRecord withStandbys(List<NodeRecord> nodes, GroupRecord group) {
+    List<String> learners =
+        nodes.stream()
+            .filter(node -> node.isStandby() && !group.slots().isEmpty())
+            .map(NodeRecord::name)
+            .filter(name -> !group.voters().contains(name))
+            .toList();
+    return new GroupRecord(
+        group.name(), group.firstSlot(), group.endSlot(), group.voters(), learners);
   }
 }

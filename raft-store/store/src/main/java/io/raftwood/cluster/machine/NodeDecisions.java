@@ -45,6 +45,7 @@ final class NodeDecisions {
     int index = state.nextIndex(command.name(), command.raft());
     nodes.add(
         new NodeRecord(command.name(), command.http(), command.raft(), NodeRecord.NONE, index, 0)
+            .with(command.standby() ? MemberState.STANDBY : MemberState.ACTIVE)
             .withCertificatesFrom(state.certificatesFrom(command.name())));
     return changed(nodes, map.groups());
   }
@@ -52,6 +53,14 @@ final class NodeDecisions {
   private ClusterResult again(NodeRecord node, MembershipCommand.AddNode command) {
     if (node.standing() == MemberState.LEAVING) {
       return refused("node " + node.name() + " is being removed: wait until it is gone");
+    }
+    if (node.isStandby() != command.standby()) {
+      return refused(
+          "there is a node "
+              + node.name()
+              + ", which is "
+              + (node.isStandby() ? "a" : "no")
+              + " standby");
     }
     return node.http().equals(command.http()) && node.raft().equals(command.raft())
         ? new ClusterResult.Accepted(map.epoch(), false)
@@ -143,14 +152,14 @@ final class NodeDecisions {
     List<String> hosted =
         map.groups().stream()
             .filter(group -> !group.name().equals(ClusterMap.META_GROUP))
-            .filter(group -> group.hostedBy(node.name()))
+            .filter(group -> group.voters().contains(node.name()))
             .map(GroupRecord::name)
             .toList();
     if (!hosted.isEmpty()) {
       return refused("node " + node.name() + " should host " + String.join(", ", hosted));
     }
     boolean last =
-        map.nodes().stream()
+        map.primaries().stream()
             .filter(other -> !other.name().equals(node.name()))
             .noneMatch(other -> other.registered() && other.standing() != MemberState.LEAVING);
     return last

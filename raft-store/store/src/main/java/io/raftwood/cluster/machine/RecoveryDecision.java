@@ -47,6 +47,7 @@ final class RecoveryDecision {
     }
     List<NodeRecord> nodes = new ArrayList<>();
     CacheRoster cache = map.cache();
+    boolean takeover = formation.members().stream().allMatch(one -> map.isStandby(one.name()));
     for (NodeRecord node : map.nodes()) {
       Optional<Formation.Member> member = formation.member(node.name());
       if (member.isPresent()) {
@@ -57,7 +58,7 @@ final class RecoveryDecision {
           cache = cache.without(node.name());
         }
         // No survivor is drained or removed while there are too few nodes.
-        nodes.add(survivor.with(MemberState.ACTIVE));
+        nodes.add(node.isStandby() && !takeover ? survivor : survivor.with(MemberState.ACTIVE));
       } else {
         state.bury(node, map.cache().member(node.name()), level);
         cache = cache.without(node.name());
@@ -93,7 +94,8 @@ final class RecoveryDecision {
 
   private static List<GroupRecord> groups(
       ClusterMap map, List<NodeRecord> nodes, List<GroupPreference> leaders) {
-    List<String> names = nodes.stream().map(NodeRecord::name).toList();
+    List<String> names =
+        nodes.stream().filter(node -> !node.isStandby()).map(NodeRecord::name).toList();
     Map<String, List<String>> firsts =
         leaders.stream().collect(Collectors.toMap(GroupPreference::group, GroupPreference::voters));
     return map.groups().stream()
@@ -101,19 +103,26 @@ final class RecoveryDecision {
         .toList();
   }
 
-  /** Restricts a group to its surviving hosts; a cache group with none gets new voters. */
+  /**
+   * Restricts a group's voters to {@code names}. One with none gets new voters, and former standbys
+   * fill the places in a data group.
+   */
   private static GroupRecord left(GroupRecord group, List<String> names, List<String> first) {
     List<String> voters = new ArrayList<>(first);
+    voters.retainAll(names);
     group.voters().stream()
         .filter(name -> names.contains(name) && !voters.contains(name))
         .forEach(voters::add);
     if (voters.isEmpty()) {
       voters.addAll(names.subList(0, Math.min(InitialPlacement.DATA_VOTERS_MAX, names.size())));
     }
-    List<String> learners =
-        group.learners().stream()
-            .filter(name -> names.contains(name) && !voters.contains(name))
-            .toList();
-    return new GroupRecord(group.name(), group.firstSlot(), group.endSlot(), voters, learners);
+    if (!group.slots().isEmpty()) {
+      group.learners().stream()
+          .filter(name -> names.contains(name) && !voters.contains(name))
+          .limit(Math.max(0, InitialPlacement.DATA_VOTERS_MAX - voters.size()))
+          .toList()
+          .forEach(voters::add);
+    }
+    return new GroupRecord(group.name(), group.firstSlot(), group.endSlot(), voters, List.of());
   }
 }

@@ -74,7 +74,8 @@ final class UserDecisions {
   }
 
   private ClusterResult write(UserRecord written) {
-    if (written.may(Role.ADMIN) && !(written.databases().isAll() && written.channels().isAll())) {
+    if ((written.may(Role.ADMIN) || written.may(Role.BACKUP))
+        && !(written.databases().isAll() && written.channels().isAll())) {
       return new ClusterResult.UserRefused(UserRefusal.CONFINED_ADMIN);
     }
     List<UserRecord> others = without(state.users(), written.name());

@@ -46,6 +46,9 @@ public record MetaSeats(
                     Comparator.comparing((String node) -> !dataVoters.contains(node))
                         .thenComparing(node -> !wanted.contains(node)))
                 .toList());
+    if (voters.stream().anyMatch(map::isStandby)) {
+      return inPlaceOfStandbys(voters, candidates);
+    }
     ZoneRule zones = new ZoneRule(map);
     if (zones.canHold()) {
       return acrossZones(zones, voters, candidates).orElse(voters);
@@ -70,6 +73,19 @@ public record MetaSeats(
       more = seatsToFill(voters, candidates);
     }
     return voters;
+  }
+
+  /**
+   * A node that has become a standby keeps its seat only while a node that is to get it is down.
+   */
+  private List<String> inPlaceOfStandbys(List<String> voters, List<String> candidates) {
+    List<String> staying = voters.stream().filter(node -> !map.isStandby(node)).toList();
+    long possible = map.nodes().stream().filter(NodeRecord::takesReplicas).count();
+    return Stream.of(staying, candidates, voters)
+        .flatMap(List::stream)
+        .distinct()
+        .limit(Math.max(staying.size(), Math.clamp(possible, 1, Math.min(FEW, voters.size()))))
+        .toList();
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A planned placement change, ready to be proposed.
  *
- * @param marks nodes that are to be drained or undrained
+ * @param marks nodes that get another standing
  * @param groups the groups that get other voters, or the same in another order
  */
 public record PlacementPlan(List<MemberStateChange> marks, List<GroupPreference> groups) {

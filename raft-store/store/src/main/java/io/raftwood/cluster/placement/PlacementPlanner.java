@@ -59,7 +59,17 @@ public final class PlacementPlanner {
    * @param force whether a group for which there is none may shrink
    */
   public PlacementPlan drain(String node, boolean force) {
+    return vacate(
+        node, known(node).isStandby() ? MemberState.STANDBY : MemberState.DRAINING, force);
+  }
+
+  /** Like {@link #drain}, but {@code node} keeps its replicas as a standby. */
+  public PlacementPlan demote(String node, boolean force) {
     known(node);
+    return vacate(node, MemberState.STANDBY, force);
+  }
+
+  private PlacementPlan vacate(String node, MemberState standing, boolean force) {
     for (Map.Entry<String, List<String>> group : wanted.entrySet()) {
       if (group.getValue().contains(node)) {
         Optional<String> heir = heir(group.getKey(), node);
@@ -69,7 +79,7 @@ public final class PlacementPlanner {
         replace(group.getValue(), node, heir);
       }
     }
-    return plan(List.of(new MemberStateChange(node, MemberState.DRAINING)));
+    return plan(List.of(new MemberStateChange(node, standing)));
   }
 
   private static String noHeir(String node, String group, int voters) {
@@ -88,7 +98,7 @@ public final class PlacementPlanner {
    * @param force whether a group for which there is none may shrink
    */
   public PlacementPlan replace(String old, String next, boolean force) {
-    known(old);
+    refuseStandby(old, "add the new node as a standby, and remove this one");
     NodeRecord target = known(next);
     if (old.equals(next)) {
       throw new PlanRefusedException("a node cannot take its own place");
@@ -137,13 +147,7 @@ public final class PlacementPlanner {
       throw new PlanRefusedException("a group needs a voter");
     }
     if (voters.size() < present.size() && !mayShrink) {
-      throw new PlanRefusedException(
-          group
-              + " would have "
-              + voters.size()
-              + " voters instead of "
-              + present.size()
-              + ": use --force if that is meant");
+      throw wouldShrink(group, voters.size(), present.size());
     }
     for (String node : voters) {
       known(node);
@@ -204,10 +208,60 @@ public final class PlacementPlanner {
 
   /** Lets {@code node} have replicas again. */
   public PlacementPlan undrain(String node) {
+    refuseStandby(node, "use 'raftwood admin nodes promote' if it is to get votes");
+    return promote(node);
+  }
+
+  private void refuseStandby(String node, String remedy) {
+    if (known(node).isStandby()) {
+      throw new PlanRefusedException("node " + node + " is a standby: " + remedy);
+    }
+  }
+
+  /** Makes {@code node} an active one, whatever it was. */
+  public PlacementPlan promote(String node) {
     if (known(node).standing() == MemberState.LEAVING) {
       throw new PlanRefusedException("node " + node + " is being removed");
     }
     return new PlacementPlan(List.of(new MemberStateChange(node, MemberState.ACTIVE)), List.of());
+  }
+
+  /**
+   * Gives all votes to the map's active nodes.
+   *
+   * @param force whether a group may shrink
+   */
+  PlacementPlan toActiveNodes(boolean force) {
+    wanted.forEach((group, voters) -> {
+      int size = voters.size();
+      if (voters.removeIf(node -> map.node(node).filter(NodeRecord::takesReplicas).isEmpty())) {
+        fill(group, Math.max(size, InitialPlacement.DATA_VOTERS_MAX));
+      }
+      if (voters.isEmpty()) {
+        throw new PlanRefusedException("none of these nodes has memory for the cache");
+      }
+      if (voters.size() < Math.min(size, InitialPlacement.DATA_VOTERS_MAX) && !force) {
+        throw wouldShrink(group, voters.size(), size);
+      }
+    });
+    return changes().isEmpty() ? plan(List.of()) : balanceLeaders();
+  }
+
+  /** Adds voters to {@code group} until it has {@code size}, as far as there are nodes. */
+  private void fill(String group, int size) {
+    Stream.generate(() -> heir(group, NOBODY))
+        .limit(size - wanted.get(group).size())
+        .forEach(heir -> heir.ifPresent(wanted.get(group)::add));
+  }
+
+  private static PlanRefusedException wouldShrink(String group, int voters, int present) {
+    return new PlanRefusedException(
+        group
+            + " would have "
+            + voters
+            + " voters instead of "
+            + present
+            + ": use --force if that is meant");
   }
 
   /** Lets {@code node}, one of its voters, lead {@code group} whenever it can. */
@@ -331,13 +385,7 @@ public final class PlacementPlanner {
           .filter(node -> map.node(node).map(NodeRecord::standing).equals(ACTIVE))
           .forEach(all::add);
       wanted.put(group, all);
-      while (all.size() < size) {
-        Optional<String> more = heir(group, NOBODY);
-        if (more.isEmpty()) {
-          break;
-        }
-        all.add(more.get());
-      }
+      fill(group, size);
     });
     return plan(List.of());
   }

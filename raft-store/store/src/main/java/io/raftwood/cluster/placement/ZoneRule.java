@@ -26,7 +26,7 @@ public final class ZoneRule {
     leaderZones = map.leaderZones();
     map.nodes().forEach(node -> byNode.put(node.name(), node.zone()));
     zones =
-        map.nodes().stream()
+        map.primaries().stream()
             .filter(node -> node.standing() != MemberState.LEAVING && !node.zone().isEmpty())
             .map(NodeRecord::zone)
             .distinct()
@@ -39,7 +39,7 @@ public final class ZoneRule {
     return byNode.getOrDefault(name, "");
   }
 
-  /** The zones of the nodes that stay, sorted. */
+  /** The zones of the nodes that stay and can vote, sorted. */
   public List<String> zones() {
     return zones;
   }

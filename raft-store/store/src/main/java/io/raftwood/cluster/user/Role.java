@@ -13,9 +13,14 @@ public enum Role {
   /** Change records and trees. */
   WRITE,
   /** Everything below {@code /admin}, and the slot table. */
-  ADMIN;
+  ADMIN,
+  /** Take backups, which an admin can too. */
+  BACKUP;
 
-  private static final int ALL_BITS = 7;
+  /** Those of a user who may do everything. */
+  public static final Set<Role> FULL = Set.of(READ, WRITE, ADMIN);
+
+  private static final int ALL_BITS = 15;
 
   /** The name on the command line and in JSON. */
   public String token() {

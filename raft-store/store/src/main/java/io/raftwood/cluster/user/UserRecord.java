@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param name 1..64 characters of {@code A-Z a-z 0-9 _ . @ -}
  * @param roles what the user may do; at least one
- * @param databases where the roles apply; at least one, and all for an admin
+ * @param databases where the roles apply; at least one, and all for an admin or for backups
  * @param channels those of pub/sub; all for an admin
  * @param password as it is kept
  * @param oldPassword valid too, during a rotation
@@ -68,7 +68,7 @@ public record UserRecord(
   /** An unchangeable copy of {@code roles}; there must be one. */
   public static Set<Role> checkedRoles(Set<Role> roles) {
     if (roles.isEmpty()) {
-      throw new IllegalArgumentException("a user needs a role: read, write or admin");
+      throw new IllegalArgumentException("a user needs a role: read, write, admin or backup");
     }
     return Collections.unmodifiableSet(EnumSet.copyOf(roles));
   }

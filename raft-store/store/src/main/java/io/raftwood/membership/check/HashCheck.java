@@ -197,7 +197,10 @@ public final class HashCheck {
       // Started here, for all nodes at once; only gathered one after the other.
       Poll poll = new Poll(node, request, run);
       poll.send();
-      all = all.thenCombine(poll.done, HashCheck::append);
+      all =
+          all.thenCombine(
+              node.isStandby() ? poll.done.thenApply(ReplicaHash::ofStandby) : poll.done,
+              HashCheck::append);
     }
     return all.thenApply(replicas ->
         new GroupCheck(

@@ -41,10 +41,16 @@ public final class SnapshotRequests {
   /** Requests a snapshot from every replica of {@code group}, or of all groups; never fails. */
   public CompletableFuture<List<SnapshotReport>> take(
       Optional<String> group, JobProgress progress) {
+    return take(group, directory.nodes(), progress);
+  }
+
+  /** The same on {@code nodes} only. */
+  public CompletableFuture<List<SnapshotReport>> take(
+      Optional<String> group, List<NodeRecord> nodes, JobProgress progress) {
     List<CompletableFuture<SnapshotReport>> replies = new ArrayList<>();
     for (GroupRecord record : directory.map().map(ClusterMap::begunGroups).orElse(List.of())) {
       if (group.map(record.name()::equals).orElseGet(() -> !turnedOff.test(record.name()))) {
-        for (NodeRecord node : directory.map().orElseThrow().nodes()) {
+        for (NodeRecord node : nodes) {
           if (node.registered() && record.hostedBy(node.name())) {
             replies.add(take(record.name(), node, progress));
           }

@@ -2,13 +2,11 @@ package io.raftwood.membership.growth;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.level.Feature;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 
@@ -32,14 +30,10 @@ public record HistoryKeepers(boolean here, Surveyor surveyor, IntSupplier level)
     if (here || !Feature.HISTORY_GUARD.isEnabledAt(level.getAsInt())) {
       return CompletableFuture.completedFuture(here);
     }
-    List<NodeRecord> nodes = surveyor.groups().directory().map().map(this::live).orElse(List.of());
+    List<NodeRecord> nodes =
+        surveyor.groups().directory().map().map(surveyor.groups()::livePrimaries).orElse(List.of());
     return Surveyor.ask(
             surveyor.transport(), nodes, PeerMessageKind.KEEPS_HISTORY, Bytes.EMPTY, REPLY)
         .thenApplyAsync(replies -> replies.containsValue(true), surveyor.executor());
-  }
-
-  private List<NodeRecord> live(ClusterMap map) {
-    Set<String> live = surveyor.groups().live(map);
-    return map.nodes().stream().filter(node -> live.contains(node.name())).toList();
   }
 }

@@ -28,8 +28,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Asks all live nodes for their {@link NodeUsage}. Only on demand, so a cluster that does not grow
- * sends nothing. Thread-safe; nothing blocks.
+ * Asks all live nodes but standbys for their {@link NodeUsage}. Only on demand, so a cluster that
+ * does not grow sends nothing. Thread-safe; nothing blocks.
  *
  * @param executor where surveys complete: planning is too much work for a network thread
  * @param level the cluster's feature level
@@ -63,15 +63,12 @@ public record Surveyor(
 
   /** Takes a census only where that matters: for a split, or with pins. */
   CompletableFuture<Survey> survey(ClusterMap map, boolean splits) {
-    Set<String> live = groups.live(map);
     CompletableFuture<SplitGuard> seen = currentGuard(map);
     CompletableFuture<Census> census =
         splits || !map.sharding().rule().pins().isEmpty()
             ? censuses.take()
             : CompletableFuture.completedFuture(new Census(map, List.of(), List.of()));
-    List<NodeRecord> nodes =
-        map.nodes().stream().filter(node -> live.contains(node.name())).toList();
-    return usages(transport, nodes)
+    return usages(transport, groups.livePrimaries(map))
         .thenCompose(usages ->
             census.thenCombineAsync(
                 seen, (sizes, known) -> observed(map, usages, known, sizes), executor));
@@ -103,10 +100,8 @@ public record Surveyor(
 
   /** Has all live nodes store their counts in the split guard; tells whether all did. */
   CompletableFuture<Boolean> flushGuard(ClusterMap map) {
-    Set<String> live = groups.live(map);
     return CompletableFuture.allOf(
-            map.nodes().stream()
-                .filter(node -> live.contains(node.name()))
+            groups.livePrimaries(map).stream()
                 .map(node ->
                     transport.call(node.raft(), PeerMessageKind.GUARD_FLUSH, Bytes.EMPTY, TIMEOUT))
                 .toArray(CompletableFuture<?>[]::new))

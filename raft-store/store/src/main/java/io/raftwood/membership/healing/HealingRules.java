@@ -69,7 +69,7 @@ final class HealingRules {
 
   /** The nodes that have to agree that a node is dead. */
   List<NodeRecord> witnesses() {
-    return map.nodes().stream().filter(node -> live.contains(node.name())).toList();
+    return map.primaries().stream().filter(node -> live.contains(node.name())).toList();
   }
 
   /** What else forbids to heal {@code dead} now, as far as can be told without asking others. */
@@ -96,8 +96,8 @@ final class HealingRules {
       return Optional.of("the cluster is growing");
     }
     long versions =
-        live.stream()
-            .flatMap(node -> groups.board().report(node, StatusBoard.FRESH).stream())
+        witnesses().stream()
+            .flatMap(node -> groups.board().report(node.name(), StatusBoard.FRESH).stream())
             .map(report -> report.figures().version())
             .distinct()
             .count();

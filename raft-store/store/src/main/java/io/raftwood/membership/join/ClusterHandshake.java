@@ -175,7 +175,15 @@ public final class ClusterHandshake {
         .thenApply(HelloCodec::decodeReply)
         .whenComplete((reply, failure) -> {
           boolean news = false;
-          if (failure == null) {
+          // A node of a cluster that this one's has succeeded is about to be fenced.
+          if (failure == null
+              && reply
+                  .identity()
+                  .clusterId()
+                  .filter(identities.predecessors()::contains)
+                  .isPresent()) {
+            replies.remove(name);
+          } else if (failure == null) {
             HelloResponse before = replies.put(name, reply);
             news = before == null || !before.identity().equals(reply.identity());
           } else {

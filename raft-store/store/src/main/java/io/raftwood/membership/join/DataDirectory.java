@@ -35,6 +35,11 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
 
   private static final String TEMPORARY_FILE = "identity.tmp";
   private static final String FOUNDING_FILE = "founding";
+  private static final String PREDECESSORS_FILE = "predecessors";
+
+  /** They have to fit into a refusal of the handshake between nodes. */
+  private static final int PREDECESSORS_MAX = 8;
+
   private static final int INCARNATION_BYTES = 16;
 
   private final Path directory;
@@ -42,6 +47,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
   private volatile NodeIdentity identity;
   private volatile int level;
   private volatile boolean founding;
+  private volatile List<String> predecessors;
 
   private DataDirectory(Path directory, FileChannel lockChannel, IdentityFile.Content content) {
     this.directory = directory;
@@ -49,6 +55,7 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
     this.identity = content.identity();
     this.level = content.level();
     this.founding = Files.exists(directory.resolve(FOUNDING_FILE));
+    this.predecessors = new LinesFile(directory.resolve(PREDECESSORS_FILE)).read();
   }
 
   /**
@@ -143,6 +150,24 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
       throw new DataDirectoryException("cannot delete " + IoErrors.describe(mark, e), e);
     }
     founding = false;
+  }
+
+  @Override
+  public List<String> predecessors() {
+    // A recovery can be interrupted between noting the cluster and leaving it.
+    Optional<String> own = identity.clusterId();
+    return predecessors.stream().filter(id -> !own.equals(Optional.of(id))).toList();
+  }
+
+  /** Notes that this node leaves the cluster {@code clusterId} for one that succeeds it. */
+  public synchronized void succeed(String clusterId) {
+    List<String> all =
+        Stream.concat(Stream.of(clusterId), predecessors.stream())
+            .distinct()
+            .limit(PREDECESSORS_MAX)
+            .toList();
+    new LinesFile(directory.resolve(PREDECESSORS_FILE)).write(all);
+    predecessors = all;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.raftwood.membership.join;
 
+import java.util.List;
+
 /** Keeps a node's identity durably. Thread-safe. */
 public interface IdentityStore {
   /** The identity last saved. */
@@ -14,4 +16,9 @@ public interface IdentityStore {
 
   /** A new random incarnation: 32 lower-case hexadecimal digits. */
   String newIncarnation();
+
+  /** The clusters that this node's has succeeded. */
+  default List<String> predecessors() {
+    return List.of();
+  }
 }

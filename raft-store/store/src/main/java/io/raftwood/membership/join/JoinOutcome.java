@@ -35,6 +35,9 @@ public sealed interface JoinOutcome {
   enum Reason {
     /** The data directory belongs to another cluster than the other nodes'. */
     FOREIGN_CLUSTER,
+    /** Another cluster has succeeded the node's, by a recovery. */
+    FENCED,
+
     /** The incarnation was replaced by a newer one. */
     SUPERSEDED,
     /** The number of starts is not above the recorded one: an old copy of the directory. */

@@ -4,6 +4,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.identity.LocalNode;
+import java.util.List;
 import java.util.Optional;
 
 /** This node by its identity file and the cluster map. Thread-safe. */
@@ -39,6 +40,11 @@ public final class StoredLocalNode implements LocalNode {
       hashed = known;
     }
     return known.clusterId();
+  }
+
+  @Override
+  public List<String> predecessors() {
+    return identities.predecessors();
   }
 
   @Override

@@ -130,6 +130,11 @@ public final class ClusterDirectory {
     return index.map.map(ClusterMap::nodes).orElse(List.of());
   }
 
+  /** Those of the nodes that are no standbys. */
+  public List<NodeRecord> primaries() {
+    return index.map.map(ClusterMap::primaries).orElse(List.of());
+  }
+
   public Optional<NodeRecord> node(String name) {
     return Optional.ofNullable(index.byName.get(name));
   }

@@ -54,12 +54,11 @@ public record GroupObservation(
     return live(peer) && appliedIndexes.get(peer) >= dueIndex - lag;
   }
 
-  /** Whether the group is as {@code wanted}, but for learners that are down; the others keep up. */
-  boolean isSettledAs(GroupPlacement wanted) {
+  /** Whether the group is as {@code wanted}, but for learners that are down. */
+  boolean isPlacedAs(GroupPlacement wanted) {
     List<PeerId> learners =
         wanted.learners().stream().filter(peer -> live(peer) || hosts(peer)).toList();
-    return new GroupPlacement(wanted.voters(), learners).sameAs(actual)
-        && learners.stream().allMatch(peer -> !live(peer) || caughtUp(peer, 0));
+    return new GroupPlacement(wanted.voters(), learners).sameAs(actual);
   }
 
   /**

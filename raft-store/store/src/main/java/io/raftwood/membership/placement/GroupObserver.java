@@ -50,11 +50,19 @@ public record GroupObserver(ClusterDirectory directory, StatusBoard board, boole
     }
     return map.group(group)
             .flatMap(record ->
-                observe(map, group)
-                    .filter(seen -> seen.isSettledAs(GroupPlacement.wanted(map, record)))
+                asWanted(map, group)
+                    .filter(seen -> learnersKeepUp(map, record, seen))
                     .filter(seen -> !hasOutgoingVoter(map, record, seen)))
             .isPresent()
         && seatsDue(map, group).isEmpty();
+  }
+
+  /** Nothing waits for a standby. */
+  private static boolean learnersKeepUp(ClusterMap map, GroupRecord group, GroupObservation seen) {
+    return group.learners().stream()
+        .filter(node -> !map.isStandby(node))
+        .flatMap(node -> map.peerOf(group.name(), node).stream())
+        .allMatch(peer -> !seen.live(peer) || seen.caughtUp(peer, 0));
   }
 
   /** The leader lists such a voter as a learner, which is just what the meta group wants of it. */
@@ -145,11 +153,15 @@ public record GroupObserver(ClusterDirectory directory, StatusBoard board, boole
     return map.group(group)
         .flatMap(record ->
             observe(map, group)
-                .filter(seen -> GroupPlacement.wanted(map, record).sameAs(seen.actual())));
+                .filter(seen -> seen.isPlacedAs(GroupPlacement.wanted(map, record))));
   }
 
   /** Plans changes of the placement on {@code map}. */
   public PlacementPlanner planner(ClusterMap map) {
+    return new PlacementPlanner(map, liveness(map));
+  }
+
+  Liveness liveness(ClusterMap map) {
     Set<String> committing = new HashSet<>();
     Set<String> dormant = new HashSet<>();
     for (GroupRecord group : map.groups()) {
@@ -161,12 +173,17 @@ public record GroupObserver(ClusterDirectory directory, StatusBoard board, boole
       }
     }
     boolean cacheOff = !cacheEnabled && !dormant.isEmpty();
-    return new PlacementPlanner(map, new Liveness(live(map), committing, dormant, cacheOff));
+    return new Liveness(live(map), committing, dormant, cacheOff);
   }
 
   /** The nodes that have reported lately. */
   public Set<String> live(ClusterMap map) {
     return names(map, node -> report(node).isPresent());
+  }
+
+  /** The nodes to ask before a decision: those that are up, and are no standbys. */
+  public List<NodeRecord> livePrimaries(ClusterMap map) {
+    return map.primaries().stream().filter(node -> report(node).isPresent()).toList();
   }
 
   /** The fresh report of {@code node}, as the incarnation that the map lists. */

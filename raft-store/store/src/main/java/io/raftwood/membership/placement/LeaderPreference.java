@@ -85,7 +85,7 @@ public final class LeaderPreference {
         seen.warming().contains(preferred)
             && (!seen.warming().contains(seen.leader())
                 || !seen.leader().equals(preferred) && preferred.equals(formerLeaders.get(group)));
-    boolean ready = wanted.sameAs(seen.actual()) && seen.caughtUp(preferred, LAG) && !slower;
+    boolean ready = seen.isPlacedAs(wanted) && seen.caughtUp(preferred, LAG) && !slower;
     Sight sight = new Sight(seen.leader(), preferred, ready);
     return Optional.of(watches.compute(group, (name, before) -> after(before, sight)));
   }

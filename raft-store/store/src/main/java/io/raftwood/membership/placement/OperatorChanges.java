@@ -19,6 +19,7 @@ import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.placement.PlacementRules;
 import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.cluster.placement.SiteSwitch;
 import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.membership.join.SeedRules;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -289,7 +290,8 @@ public final class OperatorChanges {
         throw new PlanRefusedException(obstacle.get());
       }
       return new Wish(
-          new MembershipCommand.AddNode(change.node(), change.http(), change.raft()),
+          new MembershipCommand.AddNode(
+              change.node(), change.http(), change.raft(), change.standby()),
           List.of(),
           false);
     }
@@ -302,7 +304,7 @@ public final class OperatorChanges {
     }
 
     private void removable(NodeRecord node) {
-      List<String> wanted = hosts(group -> group.hostedBy(node.name()));
+      List<String> wanted = hosts(group -> group.voters().contains(node.name()));
       if (!wanted.isEmpty()) {
         throw new PlanRefusedException(
             "node "
@@ -312,7 +314,12 @@ public final class OperatorChanges {
                 + ": drain it first");
       }
       List<String> left =
-          hosts(group -> groups.actual(group.name()).filter(a -> a.on(node.raft())).isPresent());
+          hosts(group ->
+              groups
+                  .actual(group.name())
+                  .map(all -> node.isStandby() ? new GroupPlacement(all.voters(), List.of()) : all)
+                  .filter(awaited -> awaited.on(node.raft()))
+                  .isPresent());
       if (!left.isEmpty()) {
         throw new PlanRefusedException(
             "node "
@@ -357,6 +364,23 @@ public final class OperatorChanges {
     @Override
     public Wish undrain(NodeChange.Undrain change) {
       return placed(false, planner -> planner.undrain(change.node()));
+    }
+
+    @Override
+    public Wish demote(NodeChange.Demote change) {
+      return placed(false, planner -> planner.demote(change.node(), force));
+    }
+
+    @Override
+    public Wish promote(NodeChange.Promote change) {
+      return placed(false, planner -> planner.promote(change.node()));
+    }
+
+    @Override
+    public Wish switchSite(NodeChange.Switch change) {
+      // The zones of the site that is left say nothing about the other.
+      PlacementPlan plan = new SiteSwitch(map, groups.liveness(map), change.nodes()).plan(force);
+      return new Wish(plan.command(map.epoch()), plan.groups(), false);
     }
 
     @Override

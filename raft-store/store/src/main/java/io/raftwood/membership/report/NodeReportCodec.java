@@ -7,8 +7,10 @@ import static io.raftwood.cluster.ClusterFields.TEXT_OR_NONE;
 
 import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.Variants;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.ReplicaStatus;
 import java.util.List;
@@ -50,19 +52,34 @@ public final class NodeReportCodec {
               f.counter(NodeStats::diskTotalBytes),
               f.oneOf(NodeStats::space, SPACES_BY_TAG));
 
+  private static final Layout<NodeStats> STANDBY_FIGURES =
+      f ->
+          FIGURES
+              .fields(f)
+              .completeUntil(
+                  f.varint(stats -> stats.completeUntil().orElseThrow(), 0, Long.MAX_VALUE));
+
+  /** The tag is the number of the format. */
   private static final Layout<NodeReport> LAYOUT =
-      Layout.inFormat(
-          1,
-          f ->
-              new NodeReport(
-                  f.field(NodeReport::clusterId, ID),
-                  f.field(NodeReport::node, NAME),
-                  f.field(NodeReport::incarnation, ID),
-                  f.counter(NodeReport::epoch),
-                  f.list(NodeReport::replicas, REPLICA),
-                  f.field(NodeReport::figures, FIGURES)));
+      Variants.of(NodeReport.class)
+          .add(
+              2,
+              NodeReport.class,
+              report -> report.figures().completeUntil().isPresent(),
+              f -> report(f, STANDBY_FIGURES))
+          .add(1, NodeReport.class, f -> report(f, FIGURES));
 
   private NodeReportCodec() {}
+
+  private static NodeReport report(Fields<NodeReport> f, Layout<NodeStats> figures) {
+    return new NodeReport(
+        f.field(NodeReport::clusterId, ID),
+        f.field(NodeReport::node, NAME),
+        f.field(NodeReport::incarnation, ID),
+        f.counter(NodeReport::epoch),
+        f.list(NodeReport::replicas, REPLICA),
+        f.field(NodeReport::figures, figures));
+  }
 
   public static Bytes encode(NodeReport report) {
     return LAYOUT.encode(report);

@@ -34,6 +34,7 @@ public final class IdentityCheck {
   private final NodeAddress address;
   private final RefusalLog refusals = new RefusalLog(System::nanoTime, LOG::warn);
   private volatile Optional<LocalNode> local = Optional.empty();
+  private volatile Runnable succeeded = () -> {};
 
   /** For the node at {@code address}. It checks nothing until it is told who it is. */
   public IdentityCheck(NodeAddress address) {
@@ -42,6 +43,21 @@ public final class IdentityCheck {
 
   public void identify(LocalNode node) {
     local = Optional.of(node);
+  }
+
+  /** Sets the task that runs when another cluster turns out to have succeeded this node's. */
+  public void onSucceeded(Runnable task) {
+    succeeded = task;
+  }
+
+  /** A node that this one has called has refused it with {@code objection}. */
+  public void rejected(String objection) {
+    if (local
+        .flatMap(LocalNode::clusterId)
+        .filter(own -> Succession.claims(objection, own))
+        .isPresent()) {
+      succeeded.run();
+    }
   }
 
   /** The header of a request to the node at {@code to}. */
@@ -117,11 +133,13 @@ public final class IdentityCheck {
   private Optional<String> refuse(LocalNode self, String host, String who) {
     refusals.tell(host, PrintableBytes.escaped("refused requests from " + host + ": it is " + who));
     return Optional.of(
-        "it is node '%s' of cluster %s".formatted(self.name(), self.clusterId().orElse("(none)")));
+        "it is node '%s' of cluster %s".formatted(self.name(), self.clusterId().orElse("(none)"))
+            + Succession.claim(self.predecessors()));
   }
 
   /** Logs that the node at {@code at} is not the one that was meant, and {@code why}. */
   public void metStranger(NodeAddress at, String why) {
+    rejected(why);
     if (!why.equals(NO_CLUSTER)) {
       String meant =
           local.flatMap(self -> self.nodeAt(at)).map(name -> " '" + name + "'").orElse("");

@@ -1,6 +1,7 @@
 package io.raftwood.peer.identity;
 
 import io.raftwood.peer.NodeAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,4 +15,9 @@ public interface LocalNode {
 
   /** The node that the cluster map has at this Raft address. */
   Optional<String> nodeAt(NodeAddress address);
+
+  /** The clusters that this node's has succeeded. */
+  default List<String> predecessors() {
+    return List.of();
+  }
 }

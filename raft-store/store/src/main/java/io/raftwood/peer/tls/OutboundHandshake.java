@@ -33,6 +33,9 @@ final class OutboundHandshake extends PeerHandshake {
   @Override
   void told(ChannelHandlerContext context, PeerVerdict verdict) {
     if (!verdict.welcome()) {
+      if (own.welcome()) {
+        tls.rejected(verdict.objection());
+      }
       // A peer that is not trusted here cannot tell this node that it was removed.
       refusedThere(context, own.welcome() ? verdict : PeerVerdict.refusal(verdict.objection()));
       return;

@@ -1,6 +1,7 @@
 package io.raftwood.peer.tls;
 
 import io.raftwood.peer.NodeAddress;
+import java.util.List;
 import java.util.Optional;
 
 /** The cluster's nodes, as far as this node knows them. Thread-safe; no method blocks. */
@@ -22,4 +23,9 @@ public interface PeerNames {
    * there may be nodes that neither knows.
    */
   long epoch();
+
+  /** The clusters that this node's has succeeded. */
+  default List<String> predecessors() {
+    return List.of();
+  }
 }

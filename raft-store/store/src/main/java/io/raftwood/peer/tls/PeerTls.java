@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.RefusalLog;
+import io.raftwood.peer.identity.Succession;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.OpenConnections;
 import io.raftwood.tls.TlsIdentity;
@@ -46,6 +47,7 @@ public final class PeerTls {
   private final RefusalLog refusals;
   private final UnauthenticatedConnections strangers = new UnauthenticatedConnections();
   private volatile LongConsumer unlisted = epoch -> {};
+  private volatile Consumer<String> rejected = objection -> {};
 
   /**
    * TLS of the node called {@code self}.
@@ -83,6 +85,11 @@ public final class PeerTls {
    */
   public void onUnlisted(LongConsumer listener) {
     unlisted = listener;
+  }
+
+  /** Is told the objection of a trusted node that this one has dialed. On a network thread. */
+  public void onRejected(Consumer<String> listener) {
+    rejected = listener;
   }
 
   /** The first handlers of an inbound connection. */
@@ -128,6 +135,10 @@ public final class PeerTls {
     return strangers;
   }
 
+  void rejected(String objection) {
+    rejected.accept(objection);
+  }
+
   void unlisted(long epoch) {
     unlisted.accept(epoch);
   }
@@ -149,7 +160,7 @@ public final class PeerTls {
     }
     Optional<NodeAddress> known = names.address(name);
     if (known.isEmpty() && names.epoch() > 0) {
-      return new PeerVerdict(NO_MEMBER, names.epoch());
+      return new PeerVerdict(NO_MEMBER + Succession.claim(names.predecessors()), names.epoch());
     }
     if (revoked(name, begin(certificate))) {
       return PeerVerdict.refusal(REVOKED);

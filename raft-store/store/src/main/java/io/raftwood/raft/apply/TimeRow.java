@@ -19,6 +19,16 @@ import java.util.Optional;
 public record TimeRow(long lagMillis, long steppedMillis) {
   private static final Bytes KEY = Bytes.of(Keyspace.META.tag(), KernelRow.TIME.tag());
 
+  /**
+   * The stored lag exceeds the real one by margins, and by the time that the voters took to reply.
+   */
+  private static final long SLACK_MILLIS = 1500;
+
+  /** How far replicated time was behind for certain. */
+  public long certainLagMillis() {
+    return Math.max(0, lagMillis - SLACK_MILLIS);
+  }
+
   public static Optional<TimeRow> read(StorageView view) {
     return view.get(KEY).map(ByteReader::new).map(row -> new TimeRow(row.u64(), row.u64()));
   }

@@ -67,6 +67,12 @@ public sealed interface KernelCommand {
    *     EntryCodec#STAMP_MILLIS_MAX}
    */
   record Raise(long revision, long clockMillis) implements KernelCommand {
+    /**
+     * Changes nothing but by its entry's stamp. Every feature level knows it, and a full disk takes
+     * it.
+     */
+    public static final Command NOTHING = new Raise(0, 0).toCommand();
+
     private static final int TAG = 2;
 
     /** Checks the bounds: beyond them the command would stop every node. */

@@ -32,7 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
  * #REDIAL_NANOS}, so that a dead node costs its callers nothing.
  */
 public final class BoltTransport implements PeerTransport {
-  private static final int DIAL_THREADS = 2;
+
   private static final int DIAL_QUEUE = 1024;
   private static final long REDIAL_NANOS = 200_000_000L;
 
@@ -43,8 +43,10 @@ public final class BoltTransport implements PeerTransport {
   private final PeerServices services;
   private final IdentityCheck identities;
   private final PeerClient client = new PeerClient();
-  private final ExecutorService dialer =
-      Daemons.pool("peer-dial", DIAL_THREADS, new ArrayBlockingQueue<>(DIAL_QUEUE));
+
+  /** One for each peer, so that hosts that are gone delay no connection to the others. */
+  private final Map<NodeAddress, ExecutorService> dialers = new ConcurrentHashMap<>();
+
   private final Map<NodeAddress, Long> refused = new ConcurrentHashMap<>();
   private final Distances distances = new Distances();
 
@@ -66,7 +68,7 @@ public final class BoltTransport implements PeerTransport {
 
   public void stop() {
     client.shutdown();
-    dialer.shutdownNow();
+    dialers.values().forEach(ExecutorService::shutdownNow);
   }
 
   @Override
@@ -101,11 +103,14 @@ public final class BoltTransport implements PeerTransport {
     }
     try {
       // Calls queued behind a failed dial must not dial again and delay the others.
-      dialer.execute(() -> {
-        if (!failsAlready(call) && call.connect()) {
-          call.send();
-        }
-      });
+      dialers
+          .computeIfAbsent(
+              call.address, _ -> Daemons.pool("peer-dial", 1, new ArrayBlockingQueue<>(DIAL_QUEUE)))
+          .execute(() -> {
+            if (!failsAlready(call) && call.connect()) {
+              call.send();
+            }
+          });
     } catch (RejectedExecutionException e) {
       call.reply.completeExceptionally(
           new PeerException("too many requests are waiting for a connection", false));

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** The appends to one follower: paced, queued, and counted in the limits until their replies. */
 final class FollowerAppends {
   private final Link link;
-  private final AppendLimits limits;
+  private volatile AppendLimits current;
   private final OutgoingEntries queue;
   private final AppendPacer pacer;
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -34,9 +34,16 @@ final class FollowerAppends {
   FollowerAppends(
       Link link, AppendLimits limits, OutgoingEntries queue, AppendPacer.Leader leader) {
     this.link = link;
-    this.limits = limits;
+    current = limits;
     this.queue = queue;
     pacer = new AppendPacer(leader, this::enqueue);
+  }
+
+  /** Counts later appends in {@code limits}; returns whether they were others until now. */
+  boolean countIn(AppendLimits limits) {
+    boolean others = !limits.equals(current);
+    current = limits;
+    return others;
   }
 
   /** Where appends are added. */
@@ -72,6 +79,7 @@ final class FollowerAppends {
   /** One message, and its reply. */
   private final class Append implements InvokeCallback, OutgoingEntries.Message {
     private final InvokeCallback callback;
+    private final AppendLimits limits = current;
     private final long queuedBytes;
     private final AtomicReference<Runnable> whenOver;
 

@@ -112,7 +112,9 @@ final class GroupStateMachine extends StateMachineAdapter {
    */
   private AppliedEntry apply(ReplicaState.Round round, long index, long term, Bytes entry) {
     Optional<KernelCommand.Split> split =
-        round.splitBy(index, entry).filter(due -> due.founders().contains(spec.self()));
+        round
+            .splitBy(index, entry)
+            .filter(due -> due.founders().contains(spec.self()) || spec.splits().learnsAllGroups());
     if (split.isEmpty()) {
       return round.apply(index, term, entry);
     }

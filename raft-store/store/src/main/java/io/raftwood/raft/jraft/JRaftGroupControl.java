@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.PeerId;
@@ -165,9 +164,8 @@ final class JRaftGroupControl implements GroupControl {
 
   private void nudge() {
     if (role.leaderTerm() >= 0) {
-      Command nothing = new KernelCommand.Raise(0, 0).toCommand();
       // A failure shows in the configuration change that waits for this entry.
-      var unused = proposals.submit(nothing, Deadline.after(drainTime));
+      var unused = proposals.submit(KernelCommand.Raise.NOTHING, Deadline.after(drainTime));
     }
   }
 

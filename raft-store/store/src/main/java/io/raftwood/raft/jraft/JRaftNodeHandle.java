@@ -142,6 +142,11 @@ final class JRaftNodeHandle {
     return log.getFirstLogIndex();
   }
 
+  /** See {@link io.raftwood.storage.log.SegmentedLog#lastBeyond}. */
+  long lastLogIndexBeyond(long bytes) {
+    return log.segments().lastBeyond(bytes);
+  }
+
   /** The last log index on stable storage. */
   long durableIndex() {
     return log.durableIndex();

@@ -31,7 +31,9 @@ import io.raftwood.raft.jraft.request.TransferAnnouncement;
 import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.time.WallClocks;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,6 +41,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * What all replicas of a node share: the Raft port, the transport, timers and threads.
@@ -79,6 +82,7 @@ public final class JRaftRuntime implements AutoCloseable {
   private final DiskWatch disk = new DiskWatch();
   private final AtomicLong slowLinks = new AtomicLong();
   private final AtomicBoolean started = new AtomicBoolean();
+  private volatile Set<Endpoint> standbys = Set.of();
   private volatile boolean cli;
 
   /** Prepares the port at {@code address}, which must name one interface, not all. */
@@ -149,6 +153,27 @@ public final class JRaftRuntime implements AutoCloseable {
   /** Has requests name {@code node}, and refuses those for others; before {@link #start}. */
   public void identify(LocalNode node) {
     transport.identities().identify(node);
+  }
+
+  /**
+   * Runs {@code task}, on a network thread, when a node that this one has called says that its
+   * cluster has succeeded this one's.
+   */
+  public void onSucceeded(Runnable task) {
+    transport.identities().onSucceeded(task);
+    tls.ifPresent(secured -> secured.onRejected(transport.identities()::rejected));
+  }
+
+  /** Names the nodes whose backlog must cost the voters nothing. */
+  public void standbysAt(List<NodeAddress> addresses) {
+    standbys =
+        addresses.stream()
+            .map(at -> new Endpoint(at.host(), at.port()))
+            .collect(Collectors.toSet());
+  }
+
+  boolean isStandby(Endpoint peer) {
+    return standbys.contains(peer);
   }
 
   /** Serves messages of {@code kind} from now on. */

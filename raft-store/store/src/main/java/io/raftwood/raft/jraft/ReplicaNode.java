@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.ThreadId;
 import io.raftwood.raft.DiskWatch;
 import io.raftwood.raft.TestFault;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +38,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile Configuration configuration = new Configuration();
   private volatile List<PeerId> committedVoters = List.of();
   private volatile DiskWatch disk = new DiskWatch();
+  private volatile Predicate<Endpoint> standbys = peer -> false;
   private volatile ReplicationClient client;
   private volatile Optional<CommitNotices> notices = Optional.empty();
   private volatile Optional<SlowLinks> links = Optional.empty();
@@ -57,6 +60,13 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     }
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
     client.loadsFrom(log);
+    // A node that has just become a standby still votes for a while.
+    standbys =
+        peer ->
+            runtime.isStandby(peer)
+                && knownConfiguration().getPeers().stream()
+                    .noneMatch(voter -> voter.getEndpoint().equals(peer));
+    client.separate(standbys);
     client.paceBy(new AppendPacer.Leader(this::commitIndex, System::nanoTime, runtime.alarm()));
     links = Optional.of(new SlowLinks(this, client, runtime.slowLinks()::incrementAndGet));
     client.silentWhile(this::givesWay);
@@ -95,6 +105,10 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   Optional<PeerId> knownLeader() {
     lookIfFree(() -> leader = Optional.ofNullable(getLeaderId()));
     return leader;
+  }
+
+  boolean isStandby(PeerId follower) {
+    return standbys.test(follower.getEndpoint());
   }
 
   boolean hasSlowDisk() {

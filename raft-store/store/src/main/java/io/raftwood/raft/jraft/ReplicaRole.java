@@ -95,8 +95,10 @@ final class ReplicaRole {
     }
   }
 
+  /** A standby that is still copying has no configuration that lists it. */
   private boolean isLearner(ReplicaNode node) {
-    return node.knownConfiguration().getLearners().contains(Peers.toJRaft(spec.self()));
+    var self = Peers.toJRaft(spec.self());
+    return node.knownConfiguration().getLearners().contains(self) || node.isStandby(self);
   }
 
   /** Entries were applied and are visible; {@code bytes} is their size in the log. */

@@ -13,6 +13,7 @@ import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
 import io.raftwood.raft.jraft.snapshot.SnapshotScrub;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.storage.Tablet;
+import io.raftwood.storage.TabletClosedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
  * A replica's work between snapshots: log retention, reclaims, scrub and repair. No method blocks.
  */
 public final class ReplicaSnapshots {
+  /** A leader's log has up to this much without any retention. */
+  private static final long STANDBY_LOG_BYTES_MIN = 256L << 20;
+
   private final ReplicaSpec spec;
   private final JRaftNodeHandle handle;
   private final Executor background;
@@ -33,6 +37,7 @@ public final class ReplicaSnapshots {
   private final Supplier<Tablet> tablet;
   private final Reclaims reclaims;
   private final AtomicBoolean compacting = new AtomicBoolean();
+  private final AtomicBoolean limiting = new AtomicBoolean();
   private final AtomicBoolean entryWanted = new AtomicBoolean();
 
   ReplicaSnapshots(
@@ -73,6 +78,7 @@ public final class ReplicaSnapshots {
       List<String> learners =
           handle.node().knownConfiguration().getLearners().stream().map(String::valueOf).toList();
       retention.update(followers(), learners, handle.durableIndex(), diskShort);
+      limitStandbys();
     }
     if (log.isCompactionDue() && compacting.compareAndSet(false, true)) {
       background.execute(() -> {
@@ -83,6 +89,30 @@ public final class ReplicaSnapshots {
     scrub.tick();
     if (tablet.get().awaitsSpace()) {
       reclaims.noteWaiting();
+    }
+  }
+
+  /** Beyond twice the group's size, a new copy is less to send than the log. */
+  private void limitStandbys() {
+    ReplicaNode node = handle.node();
+    List<String> standbys =
+        node.knownConfiguration().getLearners().stream()
+            .filter(node::isStandby)
+            .map(String::valueOf)
+            .toList();
+    if (standbys.isEmpty()) {
+      retention.limitStandbys(standbys, 0);
+    } else if (limiting.compareAndSet(false, true)) {
+      background.execute(() -> {
+        try {
+          long bytes = Math.max(STANDBY_LOG_BYTES_MIN, 2 * tablet.get().figures().diskBytes());
+          retention.limitStandbys(standbys, handle.lastLogIndexBeyond(bytes));
+        } catch (TabletClosedException _) {
+          // The replica has stopped.
+        } finally {
+          limiting.set(false);
+        }
+      });
     }
   }
 

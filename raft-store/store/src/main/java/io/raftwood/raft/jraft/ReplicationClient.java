@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft;
 
 import com.alipay.remoting.ConnectionEventType;
+import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.error.RemotingException;
@@ -36,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -61,6 +63,8 @@ final class ReplicationClient extends BoltRpcClient {
   private volatile AppendPacer.Leader pace = AppendPacer.Leader.UNPACED;
   private volatile Runnable afterEntries = () -> {};
   private volatile AppendLimits limits = new AppendLimits();
+  private volatile Function<Endpoint, Optional<AppendLimits>> standbyLimits =
+      peer -> Optional.empty();
 
   private volatile LongFunction<Optional<LogEntry>> log = index -> Optional.empty();
 
@@ -92,6 +96,12 @@ final class ReplicationClient extends BoltRpcClient {
   /** Where large entries are loaded from; until then none can be sent. */
   void loadsFrom(LongFunction<Optional<LogEntry>> entries) {
     log = entries;
+  }
+
+  /** Gives the followers that are {@code standbys} limits of their own. */
+  void separate(Predicate<Endpoint> standbys) {
+    Optional<AppendLimits> own = Optional.of(limits.forStandbys());
+    standbyLimits = peer -> standbys.test(peer) ? own : Optional.empty();
   }
 
   /** Paces the followers that get their first append from now on. */
@@ -218,7 +228,14 @@ final class ReplicationClient extends BoltRpcClient {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);
       InvokeCallback replied = observed(append, callback);
       if (append.hasData() || append.getEntriesCount() > 0) {
-        appendsTo(endpoint, timeoutMillis).pacer().add(append, replied);
+        FollowerAppends appends = appendsTo(endpoint, timeoutMillis);
+        Optional<AppendLimits> own = standbyLimits.apply(endpoint);
+        // A standby may have got a new replicator since its last append.
+        if (appends.countIn(own.orElse(limits)) || own.isPresent()) {
+          Optional.ofNullable(replicators.getReplicator(JRaftUtils.getPeerId(append.getPeerId())))
+              .ifPresent(own.orElse(limits)::govern);
+        }
+        appends.pacer().add(append, replied);
       } else {
         super.invokeAsync(endpoint, request, context, replied, timeoutMillis);
       }
@@ -319,12 +336,17 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** JRaft pings a peer to have a connection to it. */
+  /** JRaft pings a peer to have a connection to it, with the lock held that commits need. */
   @Override
   public Object invokeSync(
       Endpoint endpoint, Object request, InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
     if (request instanceof PingRequest) {
+      if (standbyLimits.apply(endpoint).isPresent()) {
+        // JRaft tries its learners again whenever it checks its majority.
+        checkConnection(endpoint, true);
+        throw new RemotingException("a standby is connected in the background");
+      }
       super.invokeSync(bulk(endpoint), request, context, timeoutMillis);
     }
     return super.invokeSync(endpoint, request, context, timeoutMillis);

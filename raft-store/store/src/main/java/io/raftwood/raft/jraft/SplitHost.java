@@ -11,6 +11,11 @@ public interface SplitHost {
   /** Keeps the present state of {@code tablet} durably, as the seed of the new group. */
   void seed(String parent, KernelCommand.Split split, Tablet tablet);
 
+  /** Whether this node takes a seed although it is no founder, which spares it a copy. */
+  default boolean learnsAllGroups() {
+    return false;
+  }
+
   /**
    * Whether the split that began {@code slotEpoch} has yielded a group with a leader. Until then
    * the parent takes no snapshot: a founder that installed it would skip the split, and have no

@@ -4,6 +4,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ProposalSettings;
+import io.raftwood.raft.entry.KernelCommand;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,7 +46,7 @@ final class Proposal {
     bytes = (long) command.payload().length() + COMMAND_OVERHEAD_BYTES;
     slotEpoch = command.slotEpoch();
     alone = command.family() == 0;
-    mayOvertake = !alone || command.equals(ReadTime.TICK);
+    mayOvertake = !alone || command.equals(KernelCommand.Raise.NOTHING);
   }
 
   /** Gives the caller the sole right to pack or refuse the command, and to release its budget. */

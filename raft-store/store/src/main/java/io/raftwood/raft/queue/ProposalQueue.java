@@ -10,6 +10,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -101,7 +102,7 @@ public final class ProposalQueue {
    */
   public void nudge() {
     sink.append(
-        EntryCodec.encode(0, List.of(ReadTime.TICK)),
+        EntryCodec.encode(0, List.of(KernelCommand.Raise.NOTHING)),
         new EntrySink.Outcome() {
           @Override
           public void applied(List<Bytes> results, long index) {}

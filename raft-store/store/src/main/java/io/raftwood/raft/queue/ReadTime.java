@@ -1,6 +1,5 @@
 package io.raftwood.raft.queue;
 
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.entry.KernelCommand;
 import java.time.Duration;
@@ -12,11 +11,6 @@ import java.util.function.LongSupplier;
  * flight at most; reads share it as they share a read index. Thread-safe, never blocks.
  */
 public final class ReadTime implements LongSupplier {
-  /**
-   * Changes nothing but by its entry's stamp. Every feature level knows it, and a full disk takes
-   * it.
-   */
-  static final Command TICK = new KernelCommand.Raise(0, 0).toCommand();
 
   private final ClusterClock clock;
   private final ReadIndexQueue ticks;
@@ -34,7 +28,10 @@ public final class ReadTime implements LongSupplier {
             group,
             System::nanoTime,
             patience.toNanos(),
-            () -> proposals.submit(TICK, Deadline.after(patience)).thenAccept(committed -> {}),
+            () ->
+                proposals
+                    .submit(KernelCommand.Raise.NOTHING, Deadline.after(patience))
+                    .thenAccept(committed -> {}),
             BatchDelay.none());
   }
 

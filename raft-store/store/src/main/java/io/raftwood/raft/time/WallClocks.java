@@ -30,6 +30,9 @@ public final class WallClocks {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int FORMAT = 1;
 
+  /** The request for a node's clock. */
+  public static final Bytes QUESTION = Bytes.of(FORMAT);
+
   private final PeerTransport transport;
   private final Supplier<List<PeerId>> voters;
   private final LongSupplier nanos;
@@ -78,7 +81,7 @@ public final class WallClocks {
     for (PeerId voter : asked) {
       NodeAddress address = new NodeAddress(voter.host(), voter.port());
       transport
-          .call(address, PeerMessageKind.WALL_CLOCK, Bytes.of(FORMAT), TIMEOUT)
+          .call(address, PeerMessageKind.WALL_CLOCK, QUESTION, TIMEOUT)
           .thenApply(WallClocks::decode)
           .whenComplete((wall, failure) -> poll.replied(Optional.ofNullable(wall)));
     }

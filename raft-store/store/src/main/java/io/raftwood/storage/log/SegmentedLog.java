@@ -112,6 +112,26 @@ public final class SegmentedLog implements AutoCloseable {
     return entries.last();
   }
 
+  /**
+   * The last index of the newest segment from which on the log has more than {@code bytes}; 0 if it
+   * has no more.
+   */
+  public long lastBeyond(long bytes) {
+    lock.readLock().lock();
+    try {
+      long sum = 0;
+      for (Segment segment : entries.segments().reversed()) {
+        sum += segment.end();
+        if (sum > bytes) {
+          return segment.last();
+        }
+      }
+      return 0;
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
   /** The indexes of marked entries, ascending. */
   public List<Long> marked() {
     lock.readLock().lock();

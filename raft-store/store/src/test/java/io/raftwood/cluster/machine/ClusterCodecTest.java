@@ -141,7 +141,7 @@ class ClusterCodecTest {
             300,
             List.of(
                 new UserRecord("al", Set.of(Role.WRITE), PASSWORD, 5),
-                new UserRecord("b@c", Set.of(Role.values()), PASSWORD, 300)));
+                new UserRecord("b@c", Role.FULL, PASSWORD, 300)));
     check(users.encode(), users, ClusterCodecTest::decodeUsers, Users::encode);
     assertThat(users.encode().toHex())
         .isEqualTo(

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the meta group's machine does with users and with the ids of the slot table. */
 class UsersAndTableTest {
-  private static final Set<Role> ALL = Set.of(Role.values());
+  private static final Set<Role> ALL = Role.FULL;
   private static final Bytes SALT = Bytes.utf8("saltsaltsaltsalt");
   private static final PasswordHash ONE = hash("one");
   private static final PasswordHash TWO = hash("two");

@@ -29,6 +29,9 @@ class ControlSimTest {
         new Disorder(world, operator).run();
         Runbook runbook = new Runbook(world, operator);
         boolean repaired = runbook.repair();
+        if (repaired && world.standbys) {
+          new Switches(world, runbook).run();
+        }
         if (repaired && world.healing) {
           new Unattended(world, runbook).run();
         }

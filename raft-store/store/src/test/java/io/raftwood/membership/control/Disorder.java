@@ -112,11 +112,15 @@ record Disorder(World world, Operator operator) {
   }
 
   private void command(String node, boolean force) {
+    if (world.standbys && world.random.nextBoolean()) {
+      var unused = standbyCommand(node, force);
+      return;
+    }
     String other = world.anyOf(world.nodes).name;
     String group = world.anyOf(world.map().dataGroups()).name();
     var unused =
         switch (world.random.nextInt(world.healing ? 15 : 14)) {
-          case 0, 1, 2 -> add();
+          case 0, 1, 2 -> add(false);
           case 3, 4 -> operator.send(new NodeChange.Drain(node), force);
           case 5 -> operator.send(new NodeChange.Replace(node, other), force);
           case 6, 7 -> operator.send(new NodeChange.Remove(drainedOr(node)), false);
@@ -134,9 +138,21 @@ record Disorder(World world, Operator operator) {
         };
   }
 
-  private CompletableFuture<?> add() {
+  private CompletableFuture<?> standbyCommand(String node, boolean force) {
+    List<String> standbys = world.map().standbys().stream().map(NodeRecord::name).toList();
+    return switch (world.random.nextInt(8)) {
+      case 0 -> operator.send(new NodeChange.Demote(node), force);
+      case 1 -> operator.send(new NodeChange.Promote(node), false);
+      case 2 -> operator.send(new NodeChange.Switch(someNodes()), force);
+      case 3, 4 ->
+          standbys.isEmpty() ? add(true) : operator.send(new NodeChange.Switch(standbys), force);
+      default -> add(true);
+    };
+  }
+
+  private CompletableFuture<?> add(boolean standby) {
     return world.nodes.size() < NODES_MAX
-        ? operator.add(world.anyZone())
+        ? operator.add(world.anyZone(), standby)
         : CompletableFuture.completedFuture(null);
   }
 

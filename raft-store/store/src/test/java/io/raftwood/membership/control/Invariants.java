@@ -10,9 +10,11 @@ import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.cluster.placement.ZoneRule;
 import io.raftwood.membership.healing.Healer;
+import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.membership.placement.MembershipStep;
 import io.raftwood.membership.placement.MembershipStepRequest;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.slot.Ownership;
@@ -112,6 +114,14 @@ final class Invariants implements Healer.Audit {
     require(
         ModelGroup.isMajority(change.voters(), live::contains),
         () -> step.get() + ", which have no live majority");
+    require(
+        map.standbys().stream()
+            .flatMap(node -> map.peerOf(request.group(), node).stream())
+            .noneMatch(peer ->
+                change.voters().contains(peer)
+                    && !new GroupPlacement(before, List.of())
+                        .on(new NodeAddress(peer.host(), peer.port()))),
+        () -> step.get() + ", and a standby would get a vote");
     boolean addsSeat =
         request.group().equals(ClusterMap.META_GROUP) && change.voters().size() > before.size();
     require(

@@ -14,12 +14,16 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Sends admin commands, each through any node that runs. A result is the refusal, or empty. */
 final class Operator {
   private final World world;
   private int lastNumber;
+
+  /** The nodes that get commands. */
+  Predicate<ModelNode> reachable = node -> true;
 
   Operator(World world) {
     this.world = world;
@@ -28,7 +32,8 @@ final class Operator {
 
   /** Any node that runs. */
   ModelProcess endpoint() {
-    return world.anyOf(world.nodes.stream().flatMap(node -> node.member().stream()).toList());
+    return world.anyOf(
+        world.nodes.stream().filter(reachable).flatMap(node -> node.member().stream()).toList());
   }
 
   CompletableFuture<String> send(NodeChange change, boolean force) {
@@ -44,8 +49,12 @@ final class Operator {
 
   /** Adds a node, and starts it if the map has it, whatever the reply was. */
   CompletableFuture<String> add(String zone) {
+    return add(zone, false);
+  }
+
+  CompletableFuture<String> add(String zone, boolean standby) {
     ModelNode node = new ModelNode(world, Formations.member(++lastNumber), zone);
-    return send(new NodeChange.Add(node.name, node.http, node.raft), false)
+    return send(new NodeChange.Add(node.name, node.http, node.raft, standby), false)
         .whenComplete((refusal, failure) -> {
           if (world.map().node(node.name).isPresent()) {
             world.nodes.add(node);

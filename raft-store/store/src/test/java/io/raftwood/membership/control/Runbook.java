@@ -176,6 +176,11 @@ record Runbook(World world, Operator operator) {
     return world.map().node(node).map(NodeRecord::standing);
   }
 
+  /** Lets the reports arrive. */
+  void calm() {
+    world.network.run(CALM);
+  }
+
   /** What {@code --wait} waits for. */
   private boolean isSettled() {
     ModelProcess node = operator.endpoint();

@@ -71,7 +71,7 @@ record Unattended(World world, Runbook runbook) {
 
   /** Whatever holds healing up, somebody says so. */
   private void killBesideAMuteWitness(ModelNode victim) {
-    ModelNode witness = world.anyOf(world.nodes);
+    ModelNode witness = world.anyOf(primaries());
     boolean isHealable =
         !groupsOf(victim).isEmpty()
             && groupsOf(victim).stream().allMatch(group -> hasHeir(group, victim));
@@ -106,6 +106,12 @@ record Unattended(World world, Runbook runbook) {
 
   /** A node that has been healed does not hold up the next. */
   private void killInTurn(ModelNode first) {
+    // A flaky link to the second site holds nothing up.
+    world
+        .map()
+        .standbys()
+        .forEach(standby ->
+            world.network.listen(standby.raft(), PeerMessageKind.HEARD, request -> failingLate()));
     for (ModelNode victim : List.of(first, world.anyOf(world.nodes))) {
       if (!victim.runs() || !groupsOf(victim).stream().allMatch(group -> hasHeir(group, victim))) {
         return;
@@ -130,8 +136,14 @@ record Unattended(World world, Runbook runbook) {
     }
   }
 
+  private List<ModelNode> primaries() {
+    return world.nodes.stream().filter(node -> !world.map().isStandby(node.name)).toList();
+  }
+
   private List<GroupRecord> groupsOf(ModelNode node) {
-    return world.map().dataGroups().stream().filter(group -> group.hostedBy(node.name)).toList();
+    return world.map().dataGroups().stream()
+        .filter(group -> group.voters().contains(node.name))
+        .toList();
   }
 
   private boolean hasHeir(GroupRecord group, ModelNode victim) {
@@ -158,7 +170,7 @@ record Unattended(World world, Runbook runbook) {
     List<String> wanted = world.map().group(ClusterMap.META_GROUP).orElseThrow().voters();
     int share = (wanted.size() - 1) / 2;
     long seats =
-        world.nodes.stream()
+        primaries().stream()
             .filter(ModelNode::runs)
             .collect(
                 Collectors.groupingBy(

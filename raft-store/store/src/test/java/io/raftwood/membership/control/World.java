@@ -41,6 +41,9 @@ final class World {
   /** Whether the operator sets a delay for healing that faults outlast. */
   final boolean healing;
 
+  /** Whether the operator knows standbys. */
+  final boolean standbys;
+
   boolean cacheEnabled;
 
   /** The level of the meta group, as the control loops see it. */
@@ -63,6 +66,7 @@ final class World {
     cacheEnabled = random.nextInt(5) > 0;
     zoned = random.nextBoolean();
     healing = random.nextBoolean();
+    standbys = scenario.seed() % 3 == 0;
     note("forms on %d nodes, cache %s", formed.nodes().size(), cacheEnabled ? "on" : "off");
     for (GroupRecord group : formed.begunGroups()) {
       GroupPlacement placement = GroupPlacement.wanted(formed, group);

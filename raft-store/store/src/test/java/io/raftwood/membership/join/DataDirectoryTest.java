@@ -48,6 +48,17 @@ class DataDirectoryTest {
   }
 
   @Test
+  void aClusterIsSucceededOnlyOnceTheNodeHasLeftIt() {
+    Formation formation = Formations.of(3, 2);
+    try (DataDirectory data = open("n1")) {
+      data.save(data.current().formed(formation, 7));
+      data.succeed("older");
+      data.succeed(formation.clusterId());
+      assertThat(data.predecessors()).containsExactly("older");
+    }
+  }
+
+  @Test
   void emptyDirectoriesGetDifferentIncarnations(@TempDir Path other) {
     try (DataDirectory one = open("n1");
         DataDirectory two = DataDirectory.open(other, "n1", List.of())) {

@@ -9,6 +9,7 @@ import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.peer.identity.Succession;
 import io.raftwood.tls.OpenConnections;
 import io.raftwood.tls.PemFile;
 import io.raftwood.tls.TlsFiles;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -189,6 +191,28 @@ class PeerTlsTest {
           () -> leaving.log + "",
           () -> leaving.failure(staying) != null && told.get() == 5);
       assertThat(staying.served).hasValue(1);
+    }
+  }
+
+  @Test
+  void aSuccessorsClaimCountsOnlyFromATrustedNodeThatWasDialed() {
+    try (TlsNode old = new TlsNode("n1", TlsMigrationStage.REQUIRE, TestCertificates.node("n1"));
+        TlsNode successor =
+            new TlsNode("n2", TlsMigrationStage.REQUIRE, TestCertificates.node("n2"))) {
+      List<String> told = new CopyOnWriteArrayList<>();
+      old.tls.orElseThrow().onRejected(told::add);
+      old.map.put("n2", successor.address);
+      successor.predecessors.add("ours");
+
+      successor.failure(old);
+      old.certificatesFrom.put("n2", Long.MAX_VALUE);
+      old.failure(successor);
+      assertThat(told).isEmpty();
+
+      old.certificatesFrom.clear();
+      Await.until(
+          PATIENCE, () -> old.log + "", () -> old.failure(successor) != null && !told.isEmpty());
+      assertThat(told.getFirst()).endsWith(Succession.claim(List.of("ours")));
     }
   }
 

@@ -28,6 +28,7 @@ final class TlsNode implements AutoCloseable {
   final NodeAddress address = new NodeAddress("127.0.0.1", FreePorts.take(1).get(0));
   final Map<String, NodeAddress> map = new ConcurrentHashMap<>();
   final Map<String, Long> certificatesFrom = new ConcurrentHashMap<>();
+  final List<String> predecessors = new CopyOnWriteArrayList<>();
   final AtomicLong epoch = new AtomicLong(1);
   final List<String> log = new CopyOnWriteArrayList<>();
   final AtomicInteger served = new AtomicInteger();
@@ -115,6 +116,11 @@ final class TlsNode implements AutoCloseable {
           .filter(node -> node.getValue().equals(at))
           .map(Map.Entry::getKey)
           .findFirst();
+    }
+
+    @Override
+    public List<String> predecessors() {
+      return predecessors;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,38 @@ class MisaddressedRequestsTest {
     assertThat(servedKinds()).isEqualTo(ACROSS_CLUSTERS);
     assertThat(catchThrowableOfType(CompletionException.class, call(PeerMessageKind.FORWARD)::join))
         .hasMessageContaining("it is node 'n2' of cluster theirs");
+  }
+
+  @Test
+  void onlyTheCallerOfItsOwnSuccessorIsToldSo() {
+    AtomicInteger told = new AtomicInteger();
+    asking.onSucceeded(told::incrementAndGet);
+    serving.onSucceeded(() -> told.addAndGet(100));
+    asking.identify(new Node("n1", "ours"));
+
+    for (String predecessor : List.of("others", "ours")) {
+      assertThat(told).hasValue(0);
+      serving.identify(new Successor(List.of("oldest", predecessor)));
+      catchThrowableOfType(CompletionException.class, call(PeerMessageKind.REPORT)::join);
+    }
+    assertThat(told).hasValue(1);
+  }
+
+  private record Successor(List<String> predecessors) implements LocalNode {
+    @Override
+    public String name() {
+      return "n2";
+    }
+
+    @Override
+    public Optional<String> clusterId() {
+      return Optional.of("theirs");
+    }
+
+    @Override
+    public Optional<String> nodeAt(NodeAddress address) {
+      return Optional.empty();
+    }
   }
 
   @Test

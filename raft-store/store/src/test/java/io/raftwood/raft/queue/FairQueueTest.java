@@ -189,11 +189,11 @@ class FairQueueTest {
   void aTickForReadsOvertakesButABarrierDoesNot() {
     submit(3, "slow", SLOW);
     queue.submit(new KernelCommand.Barrier(1).toCommand(), LATER);
-    queue.submit(ReadTime.TICK, LATER);
+    queue.submit(KernelCommand.Raise.NOTHING, LATER);
 
     applyNext();
 
-    assertThat(sink.sent.get(1).payloads()).containsExactly(ReadTime.TICK.payload());
+    assertThat(sink.sent.get(1).payloads()).containsExactly(KernelCommand.Raise.NOTHING.payload());
   }
 
   @Test

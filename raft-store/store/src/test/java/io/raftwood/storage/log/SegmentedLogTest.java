@@ -28,6 +28,18 @@ class SegmentedLogTest {
 
   @TempDir Path directory;
 
+  @Test
+  void tellsFromWhereOnItIsLargerThanALimit() throws IOException {
+    try (SegmentedLog log = SegmentedLog.open(directory, false)) {
+      for (int index = 1; index <= 40; index++) {
+        log.append(index, List.of(new LogItem(false, new byte[1 << 20])));
+      }
+
+      assertThat(log.lastBeyond(50 << 20)).isZero();
+      assertThat(log.lastBeyond(20 << 20)).isBetween(20L, 29L);
+    }
+  }
+
   /** A log beside a map, through cuts at both ends, restarts and torn last writes. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})

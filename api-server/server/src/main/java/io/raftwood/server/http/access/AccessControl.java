@@ -251,8 +251,7 @@ public final class AccessControl {
         user.flatMap(known ->
             needed
                 .access()
-                .role()
-                .filter(role -> !known.may(role))
+                .missing(known)
                 .map(Role::token)
                 .or(() -> missingDatabase(needed.databases(), known.databases())));
     if (user.isPresent() && missing.isEmpty()) {

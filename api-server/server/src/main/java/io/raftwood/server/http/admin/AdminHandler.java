@@ -14,6 +14,7 @@ import io.raftwood.json.RecordJson;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -46,7 +47,8 @@ public final class AdminHandler {
 
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "admin/status", OutcomeGroup.ADMIN, call -> call.respond(json(status()))),
+        Route.only("GET", "admin/status", OutcomeGroup.ADMIN, call -> call.respond(json(status())))
+            .with(Access.BACKUP),
         Route.only("POST", "admin/check", OutcomeGroup.ADMIN, this::check).readOnly());
   }
 

@@ -18,6 +18,7 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.server.client.LongReads;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * {@code admin/backup/...}: reads what this node's replicas hold, page by page from a point-in-time
@@ -61,17 +63,20 @@ public final class BackupHandler {
   }
 
   public List<Route> routes() {
-    return List.of(
-        // Counts as a change, so that the audit log shows each backup.
-        Route.only("POST", "admin/backup/begin", OutcomeGroup.ADMIN, this::begin),
-        Route.only("POST", "admin/backup/renew", OutcomeGroup.ADMIN, this::renew).readOnly(),
-        Route.only("POST", "admin/backup/hold", OutcomeGroup.ADMIN, this::hold).readOnly(),
-        Route.only("POST", "admin/backup/open", OutcomeGroup.ADMIN, this::open).readOnly(),
-        Route.only("POST", "admin/backup/release", OutcomeGroup.ADMIN, this::release).readOnly(),
-        Route.only("GET", "admin/backup/history", OutcomeGroup.ADMIN, this::history),
-        Route.only("POST", "admin/backup/replay", OutcomeGroup.ADMIN, this::replay).readOnly(),
-        Route.withBody("admin/backup/page", OutcomeGroup.ADMIN, this::page).readOnly(),
-        Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end).readOnly());
+    return Stream.of(
+            // Counts as a change, so that the audit log shows each backup.
+            Route.only("POST", "admin/backup/begin", OutcomeGroup.ADMIN, this::begin),
+            Route.only("POST", "admin/backup/renew", OutcomeGroup.ADMIN, this::renew).readOnly(),
+            Route.only("POST", "admin/backup/hold", OutcomeGroup.ADMIN, this::hold).readOnly(),
+            Route.only("POST", "admin/backup/open", OutcomeGroup.ADMIN, this::open).readOnly(),
+            Route.only("POST", "admin/backup/release", OutcomeGroup.ADMIN, this::release)
+                .readOnly(),
+            Route.only("GET", "admin/backup/history", OutcomeGroup.ADMIN, this::history),
+            Route.only("POST", "admin/backup/replay", OutcomeGroup.ADMIN, this::replay).readOnly(),
+            Route.withBody("admin/backup/page", OutcomeGroup.ADMIN, this::page).readOnly(),
+            Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end).readOnly())
+        .map(route -> route.with(Access.BACKUP))
+        .toList();
   }
 
   private void begin(ApiExchange call) {

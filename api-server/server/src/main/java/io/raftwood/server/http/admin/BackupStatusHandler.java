@@ -5,6 +5,7 @@ import io.raftwood.backup.BackupStatusMachine;
 import io.raftwood.backup.BackupStatusStore;
 import io.raftwood.raft.Command;
 import io.raftwood.server.client.LongReads;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -14,14 +15,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Shows and updates the status of scheduled backups. Runs on I/O threads. */
 public record BackupStatusHandler(BackupStatusStore store, LongReads reads) {
   public List<Route> routes() {
-    return List.of(
-        Route.only("GET", "admin/backup/status", OutcomeGroup.ADMIN, this::show),
-        Route.only("POST", "admin/backup/expect", OutcomeGroup.ADMIN, this::expect),
-        Route.only("POST", "admin/backup/complete", OutcomeGroup.ADMIN, this::complete));
+    return Stream.of(
+            Route.only("GET", "admin/backup/status", OutcomeGroup.ADMIN, this::show),
+            Route.only("POST", "admin/backup/expect", OutcomeGroup.ADMIN, this::expect),
+            Route.only("POST", "admin/backup/complete", OutcomeGroup.ADMIN, this::complete))
+        .map(route -> route.with(Access.BACKUP))
+        .toList();
   }
 
   private void show(ApiExchange call) {

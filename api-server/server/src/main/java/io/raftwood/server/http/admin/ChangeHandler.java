@@ -33,6 +33,11 @@ public final class ChangeHandler {
   public List<Route> routes() {
     List<Route> routes = new ArrayList<>();
     add(routes, "nodes/add", ChangeHandler::add);
+    // A version without standbys would ignore a parameter, and add a node that can get votes.
+    add(routes, "nodes/add-standby", call -> add(call).asStandby());
+    add(routes, "nodes/demote", call -> new NodeChange.Demote(required(call, "node")));
+    add(routes, "nodes/promote", call -> new NodeChange.Promote(required(call, "node")));
+    add(routes, "nodes/switch", call -> new NodeChange.Switch(names(call, "to")));
     add(routes, "nodes/remove", call -> new NodeChange.Remove(required(call, "node")));
     add(routes, "nodes/drain", call -> new NodeChange.Drain(required(call, "node")));
     add(routes, "nodes/undrain", call -> new NodeChange.Undrain(required(call, "node")));
@@ -101,7 +106,7 @@ public final class ChangeHandler {
     return call.query().first("force").filter("true"::equals).isPresent();
   }
 
-  private static NodeChange add(ApiExchange call) {
+  private static NodeChange.Add add(ApiExchange call) {
     String name = AdminParameters.nodeName(call);
     return NodeChange.Add.at(name, address(call, "http"), address(call, "raft"));
   }

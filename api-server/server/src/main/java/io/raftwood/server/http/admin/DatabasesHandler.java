@@ -13,6 +13,7 @@ import io.raftwood.kv.size.Holdings;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.client.Outcome;
 import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 public record DatabasesHandler(ClusterAdmin admin) {
   public List<Route> routes() {
     return List.of(
-        route("GET", "", call -> status()),
+        route("GET", "", call -> status()).with(Access.BACKUP),
         route("POST", "/limit", this::limit),
         route("POST", "/pin", this::pin),
         route("POST", "/unpin", this::unpin));

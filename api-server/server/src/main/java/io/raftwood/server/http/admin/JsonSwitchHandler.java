@@ -4,6 +4,7 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.SwitchCommand;
 import io.raftwood.server.client.Outcome;
+import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -16,15 +17,16 @@ public record JsonSwitchHandler(ClusterAdmin admin) {
   public List<Route> routes() {
     return List.of(
         Route.only(
-            "GET",
-            "admin/json",
-            OutcomeGroup.ADMIN,
-            call ->
-                call.respond(
-                    admin
-                        .clusterMap()
-                        .map(map -> status(map.json()))
-                        .orElse(Reply.of(Outcome.NOT_READY)))),
+                "GET",
+                "admin/json",
+                OutcomeGroup.ADMIN,
+                call ->
+                    call.respond(
+                        admin
+                            .clusterMap()
+                            .map(map -> status(map.json()))
+                            .orElse(Reply.of(Outcome.NOT_READY))))
+            .with(Access.BACKUP),
         Route.only("POST", "admin/json/on", OutcomeGroup.ADMIN, call -> set(call, true)),
         Route.only("POST", "admin/json/off", OutcomeGroup.ADMIN, call -> set(call, false)));
   }

@@ -41,7 +41,7 @@ import java.util.function.Function;
 
 /**
  * {@code admin/users}: user management. A password comes as a request's body and is hashed on
- * {@link PasswordWork}; neither it nor its hash is ever returned. Runs on I/O threads.
+ * {@link PasswordWork}; neither it nor its hash is returned here. Runs on I/O threads.
  */
 public final class UserHandler {
   private static final String DATABASES = "databases";
@@ -114,7 +114,7 @@ public final class UserHandler {
       Guard.KEEP_OLD.refuseMisspelled(call.query().names());
     }
     boolean keepsRoles = rule == UserRule.PASSWORD || rule == UserRule.ROTATE;
-    Set<Role> roles = keepsRoles ? EnumSet.allOf(Role.class) : roles(call);
+    Set<Role> roles = keepsRoles ? Role.FULL : roles(call);
     Optional<DatabaseSet> databases = databases(call);
     Optional<ChannelSet> channels = channels(call);
     Bytes password = call.body();
@@ -252,7 +252,7 @@ public final class UserHandler {
         .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, name));
   }
 
-  private static Reply reply(ClusterResult result) {
+  static Reply reply(ClusterResult result) {
     if (result instanceof ClusterResult.UserRefused refused) {
       return Reply.of(outcome(refused.reason()));
     }

@@ -13,13 +13,14 @@ import io.raftwood.server.response.UserRights;
 import io.raftwood.server.response.WhoAmIResponse;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** {@code whoami}: the caller's name, roles and databases. Runs on I/O threads. */
 public final class WhoAmIHandler {
   private static final UserRights ALL =
       new UserRights(
-          Stream.of(Role.values()).map(Role::token).toList(), Optional.empty(), Optional.empty());
+          Role.FULL.stream().sorted().map(Role::token).toList(),
+          Optional.empty(),
+          Optional.empty());
 
   private final Authentication authentication;
 

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.UserRecord;
 import java.util.Optional;
 
 /** The access level that an endpoint requires when authentication is on. */
@@ -20,6 +21,8 @@ public enum Access {
   WRITE(Optional.of(Role.WRITE)),
   /** Users with {@link Role#ADMIN}. */
   ADMIN(Optional.of(Role.ADMIN)),
+  /** Users with {@link Role#ADMIN} or {@link Role#BACKUP}. */
+  BACKUP(Optional.of(Role.ADMIN)),
   /** Like {@link #ADMIN}, but also any client on this machine while there is no user. */
   FIRST_USER(Optional.of(Role.ADMIN));
 
@@ -29,8 +32,13 @@ public enum Access {
     this.role = role;
   }
 
-  /** The role that is needed. */
-  public Optional<Role> role() {
-    return role;
+  /** The role that {@code user} lacks for this. */
+  public Optional<Role> missing(UserRecord user) {
+    return role.filter(needed -> !user.may(needed) && !(this == BACKUP && user.may(Role.BACKUP)));
+  }
+
+  /** Whether it is for admins, whatever other clients it lets in. */
+  public boolean isAdministrative() {
+    return role.equals(Optional.of(Role.ADMIN));
   }
 }

@@ -32,7 +32,7 @@ public final class InfoHandler {
   private Reply peerCount() {
     return admin
         .clusterMap()
-        .map(map -> Bytes.utf8(Integer.toString(map.nodes().size())))
+        .map(map -> Bytes.utf8(Integer.toString(map.primaries().size())))
         .map(count -> Reply.body(Outcome.OK, count, Reply.TEXT))
         .orElseGet(() -> Reply.of(Outcome.NOT_READY));
   }

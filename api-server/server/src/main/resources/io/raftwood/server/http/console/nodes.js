@@ -80,7 +80,7 @@ function tables(health, placed, choose) {
     health.groups.some(({ name, voters }) => name.startsWith('data-') && voters.includes(node));
   const spare = health.nodes.filter((node) => node.standing === 'active' && node.state === 'up' && !hasData(node.name));
   const ofNode = (/** @type {import('./overview.js').HealthNode} */ { name, standing }) => [
-    standing === 'draining' ? undrain(name) : drain(name),
+    ...(standing === 'standby' ? [] : [standing === 'draining' ? undrain(name) : drain(name)]),
     ...(hasData(name) ? spare.map((heir) => replace(name, heir.name)) : []),
   ];
   return [

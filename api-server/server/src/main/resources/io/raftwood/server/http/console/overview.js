@@ -29,6 +29,7 @@ import { commands } from './shell.js';
  * @property {number} [diskFreeBytes]
  * @property {number} [diskTotalBytes]
  * @property {string} [diskRoom]
+ * @property {number} [lagSeconds]
  *
  * @typedef {object} HealthGroup
  * @property {string} name
@@ -163,7 +164,15 @@ export function nodeLink(node, health) {
 /** @param {HealthNode} node */
 export function state(node) {
   const standing = node.standing === 'active' ? '' : `, ${node.standing}`;
-  return mark(node.state === 'up' ? 'good' : 'bad', node.state + standing);
+  return mark(node.state === 'up' ? 'good' : 'bad', node.state + standing + lag(node));
+}
+
+/** @param {HealthNode} node */
+function lag({ standing, lagSeconds }) {
+  if (standing !== 'standby') {
+    return '';
+  }
+  return lagSeconds === undefined ? ', lag unknown' : `, ${lagSeconds.toFixed(1)} s behind`;
 }
 
 /**

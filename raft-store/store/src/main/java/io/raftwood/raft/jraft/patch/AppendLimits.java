@@ -1,6 +1,8 @@
 package io.raftwood.raft.jraft.patch;
 
+import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.util.ThreadId;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -21,12 +23,42 @@ public final class AppendLimits extends RaftOptions {
   /** Of all groups, which share the network. */
   private static final AtomicLong ALL_BYTES = new AtomicLong();
 
+  private static final PrivateField<RaftOptions> OPTIONS =
+      new PrivateField<>(Replicator.class, "raftOptions");
+
   private final AtomicLong bytesInFlight = new AtomicLong();
+  private final AtomicLong allBytes;
+  private final int shareDivisor;
+
+  /** The limits that the voters of a group share. */
+  public AppendLimits() {
+    this(ALL_BYTES, 1);
+  }
+
+  private AppendLimits(AtomicLong allBytes, int shareDivisor) {
+    this.allBytes = allBytes;
+    this.shareDivisor = shareDivisor;
+  }
+
+  /**
+   * Half as much again, for the group's standbys: their backlog neither throttles the voters nor
+   * excuses a slow link to one.
+   */
+  public AppendLimits forStandbys() {
+    AppendLimits limits = new AppendLimits(new AtomicLong(), 2);
+    limits.setMaxReplicatorInflightMsgs(super.getMaxReplicatorInflightMsgs());
+    return limits;
+  }
+
+  /** Has {@code replicator} ask these limits; JRaft gives all of a group the same options. */
+  public void govern(ThreadId replicator) {
+    OPTIONS.set(replicator.getData(), this);
+  }
 
   /** JRaft asks anew before each message. */
   @Override
   public int getMaxReplicatorInflightMsgs() {
-    return bytesInFlight.get() > Math.min(BYTES_MAX, LogShare.bytes())
+    return bytesInFlight.get() > Math.min(BYTES_MAX, LogShare.bytes()) / shareDivisor
         ? 1
         : super.getMaxReplicatorInflightMsgs();
   }
@@ -53,13 +85,13 @@ public final class AppendLimits extends RaftOptions {
    *     flight
    */
   public long sending(long bytes) {
-    ALL_BYTES.addAndGet(bytes);
+    allBytes.addAndGet(bytes);
     return bytesInFlight.addAndGet(bytes) / BYTES_PER_MILLI;
   }
 
   /** Entries of so many bytes got their reply, or failed. */
   public void sent(long bytes) {
-    ALL_BYTES.addAndGet(-bytes);
+    allBytes.addAndGet(-bytes);
     bytesInFlight.addAndGet(-bytes);
   }
 

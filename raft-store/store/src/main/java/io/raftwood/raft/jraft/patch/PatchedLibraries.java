@@ -25,6 +25,7 @@ public final class PatchedLibraries {
   /** The patches that use reflection. Each looks up its members when first used, maybe late. */
   static List<Class<?>> reflecting() {
     return List.of(
+        AppendLimits.class,
         ApplyBacklog.class,
         CommittedAtStart.class,
         ElectionTimer.class,

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides which log a leader retains for followers that were sent a snapshot: all after that
  * snapshot, until the follower has caught up and votes, while it advances and the leader's disk has
- * space. Followers are named by their peer ids. Thread-safe; no method blocks.
+ * space. For a standby, which may never catch up, the amount is limited too. Followers are named by
+ * their peer ids. Thread-safe; no method blocks.
  */
 public final class LogRetention {
   private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
@@ -32,6 +33,8 @@ public final class LogRetention {
   private final LongConsumer retainFrom;
   private final LongSupplier nanoClock;
   private final Map<String, Copy> copies = new ConcurrentHashMap<>();
+  private Collection<String> standbys = List.of();
+  private long standbyFloor;
   private long roundNanos;
   private long roundIndex = Long.MAX_VALUE;
 
@@ -109,6 +112,12 @@ public final class LogRetention {
     }
   }
 
+  /** Retains nothing for those of {@code followers} that still need entry {@code index}. */
+  public synchronized void limitStandbys(Collection<String> followers, long index) {
+    standbys = followers;
+    standbyFloor = index;
+  }
+
   /**
    * Decides anew; called several times a second.
    *
@@ -154,7 +163,10 @@ public final class LogRetention {
       copy.advancedNanos = now;
     }
     Duration timeout = stallTimeout.orElseThrow();
-    boolean retained = !diskShort && now - copy.advancedNanos < timeout.toNanos();
+    boolean outrun =
+        standbys.contains(follower)
+            && Math.max(copy.snapshotIndex, copy.acknowledged) < standbyFloor;
+    boolean retained = !diskShort && !outrun && now - copy.advancedNanos < timeout.toNanos();
     // A snapshot is also offered to the former peer id of an emptied node, where nobody takes it.
     if (!retained && copy.begun && !copy.caughtUp && (copy.retained || copy.alarm == null)) {
       String node = nodeName.apply(follower);
@@ -162,12 +174,22 @@ public final class LogRetention {
           "the leader gave up retaining its log for "
               + node
               + ", which may have to copy the group again: "
-              + (diskShort
-                  ? "the leader's free disk space is below disk.alarm-free; free some"
-                  : "the copy made no progress for " + timeout.toSeconds() + " s; check " + node);
+              + reason(node, diskShort, outrun);
       LOG.warn("{}: {}", group, copy.alarm);
     }
     copy.retained = retained;
+  }
+
+  private String reason(String node, boolean diskShort, boolean outrun) {
+    if (diskShort) {
+      return "the leader's free disk space is below disk.alarm-free; free some";
+    }
+    return outrun
+        ? "the link to this standby is slower than the writes"
+        : "the copy made no progress for "
+            + stallTimeout.orElseThrow().toSeconds()
+            + " s; check "
+            + node;
   }
 
   private void publish() {

@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.Replicator.ReplicatorStateListener;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.GroupControl;
@@ -115,9 +114,8 @@ public final class SnapshotRepair implements ReplicatorStateListener {
 
   /** JRaft takes no second snapshot at one index; an entry that changes nothing makes another. */
   private CompletableFuture<Void> replace() {
-    Command nothing = new KernelCommand.Raise(0, 0).toCommand();
     return proposals
-        .submit(nothing, Deadline.after(PROPOSAL_TIME))
+        .submit(KernelCommand.Raise.NOTHING, Deadline.after(PROPOSAL_TIME))
         .thenCompose(applied -> control.snapshot());
   }
 

@@ -25,4 +25,16 @@ class AppendLimitsTest {
     limits.sent(large);
     assertThat(limits.getMaxReplicatorInflightMsgs()).isEqualTo(usual);
   }
+
+  @Test
+  void aBacklogToStandbysNeitherThrottlesTheVotersNorExcusesTheirLinks() {
+    AppendLimits standbys = limits.forStandbys();
+    long large = 1L << 40;
+
+    standbys.sending(large);
+
+    assertThat(standbys.getMaxReplicatorInflightMsgs()).isEqualTo(1);
+    assertThat(limits.getMaxReplicatorInflightMsgs()).isEqualTo(usual);
+    assertThat(AppendLimits.allowance().toDays()).isZero();
+  }
 }

@@ -58,6 +58,22 @@ class LogRetentionTest {
     assertThat(retention.isIdle()).isTrue();
   }
 
+  @Test
+  void aStandbyThatAdvancesTooSlowlyIsGivenUp() {
+    retention.offered("a", 100, () -> requests);
+    retention.offered("b", 200, () -> requests);
+    requests++;
+    retention.limitStandbys(List.of("a"), 100);
+    after(1, 500);
+    assertThat(retained).isEqualTo(100);
+
+    retention.limitStandbys(List.of("a"), 300);
+    requests++;
+    after(1, 700);
+    assertThat(retained).isEqualTo(200);
+    assertThat(retention.alarm().orElseThrow()).contains("slower than the writes");
+  }
+
   private void catchUpAsLearner() {
     learners = List.of("a");
     retention.offered("a", 100, () -> 1);
