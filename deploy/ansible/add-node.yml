@@ -3,6 +3,7 @@
 # Or several hosts, and splits the data groups to fill them:                   ... -e node=n4,n5,n6 -e grow=true
 # grow_groups=N, grow_force=true and grow_end_history=true are --groups, --force and --end-history of
 # raftwood admin grow.
+# Or standbys, at a second site:                                               ... -e node=s1,s2,s3 -e standby=true
 # The host is at the end of the inventory already. Safe to repeat. The other nodes get its address into their
 # cluster.initial-nodes, and are not restarted.
 - name: Announce the node
@@ -25,6 +26,7 @@
           grow_end_history: {type: bool}
           grow_force: {type: bool}
           grow_groups: {type: int}
+          standby: {type: bool}
 
     - name: Check how the cluster was deployed
       ansible.builtin.include_role:
@@ -66,18 +68,9 @@
 
     - name: Add the node
       ansible.builtin.command:
-        argv:
-          - "{{ raftwood_program }}"
-          - admin
-          - nodes
-          - add
-          - "{{ new.name }}"
-          - --http
-          - "{{ new.http }}"
-          - --raft
-          - "{{ new.raft }}"
-          - -e
-          - "{{ raftwood_this.endpoint }}"
+        argv: >-
+          {{ [raftwood_program, 'admin', 'nodes', 'add', new.name, '--http', new.http, '--raft', new.raft]
+          + ['-e', raftwood_this.endpoint] + (['--standby'] if standby | default(false) | raftwood_bool else []) }}
       environment: "{{ raftwood_environment }}"
       changed_when: true
       run_once: true
@@ -116,7 +109,7 @@
       environment: "{{ raftwood_environment }}"
       changed_when: true
       run_once: true
-      when: not grow | default(false) | raftwood_bool
+      when: not (grow | default(false) | raftwood_bool or standby | default(false) | raftwood_bool)
 
     - name: Split the data groups and spread them by size
       ansible.builtin.command:

@@ -52,6 +52,11 @@
         name: raftwood
         tasks_from: nodes.yml
 
+    - name: Find the standbys, which need no drain
+      ansible.builtin.include_role:
+        name: raftwood
+        tasks_from: standbys.yml
+
     - name: Drain and remove it
       ansible.builtin.command:
         argv:
@@ -68,9 +73,7 @@
       environment: "{{ raftwood_environment }}"
       changed_when: true
       run_once: true
-      loop:
-        - drain
-        - remove
+      loop: "{{ ['remove'] if remove_name | string in raftwood_standbys else ['drain', 'remove'] }}"
       when: remove_name | string in raftwood_members
       vars:
         remove_name: "{{ hostvars[node].raftwood_node_name | default(node) }}"

@@ -71,6 +71,40 @@ tests:
               summary: "Half of the nodes or more are unreachable: groups have no majority"
               runbook: docs/operations/runbook.md#raftwoodmajoritydown
 
+  - name: the second site is off
+    interval: 1m
+    input_series:
+      - {series: 'up{job="raftwood", instance="a"}', values: "1x10"}
+      - {series: 'up{job="raftwood", instance="s"}', values: "0x10"}
+      - {series: 'raftwood_standby_lag_seconds{job="raftwood", instance="a", standby="s1"}', values: "0+60x10"}
+    alert_rule_test:
+      - {alertname: RaftwoodMajorityDown, eval_time: 8m, exp_alerts: []}
+      - {alertname: RaftwoodStandbyBehind, eval_time: 3m, exp_alerts: []}
+      - alertname: RaftwoodStandbyBehind
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, standby: s1}
+            exp_annotations:
+              summary: The standby s1 is more than a minute behind
+              runbook: docs/operations/runbook.md#raftwoodstandbybehind
+
+  - name: the first site is off
+    interval: 1m
+    input_series:
+      - {series: 'up{job="raftwood", instance="a"}', values: "0x10"}
+      - {series: 'up{job="raftwood", instance="s"}', values: "1x10"}
+      - {series: 'up{job="raftwood", instance="t"}', values: "1x10"}
+      - {series: 'raftwood_standby{job="raftwood", instance="s"}', values: "1x10"}
+      - {series: 'raftwood_standby{job="raftwood", instance="t"}', values: "1x10"}
+    alert_rule_test:
+      - alertname: RaftwoodMajorityDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Half of the nodes or more are unreachable: groups have no majority"
+              runbook: docs/operations/runbook.md#raftwoodmajoritydown
+
   - name: a node has been removed from the cluster
     interval: 1m
     input_series:

@@ -24,10 +24,13 @@ groups:
           summary: '{{ or $labels.instance "A node" }} is unreachable'
           runbook: docs/operations/runbook.md#raftwoodnodedown
 
+      # Standbys do not count.
       - alert: RaftwoodMajorityDown
         expr: >-
-          count(up{job="raftwood"} == 1) <= count(up{job="raftwood"}) / 2 or absent(up{job="raftwood"} == 1)
-          or count(up{job="raftwood"} == 1) <= min(raftwood_alarms{kind="down"})
+          count(up{job="raftwood"} == 1 unless on (instance) raftwood_standby == 1)
+          <= (count(up{job="raftwood"}) - (max(count by (instance) (raftwood_standby_lag_seconds)) or vector(0))) / 2
+          or absent(up{job="raftwood"} == 1 unless on (instance) raftwood_standby == 1)
+          or count(up{job="raftwood"} == 1 unless on (instance) raftwood_standby == 1) <= min(raftwood_alarms{kind="down"})
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -263,6 +266,14 @@ groups:
         annotations:
           summary: "A leader gave up retaining its log for a replica that is being copied"
           runbook: docs/operations/runbook.md#raftwoodcopyatrisk
+
+      - alert: RaftwoodStandbyBehind
+        expr: min by (standby) (raftwood_standby_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby {{ $labels.standby }} is more than a minute behind"
+          runbook: docs/operations/runbook.md#raftwoodstandbybehind
 
       - alert: RaftwoodWatcherFallsBehind
         expr: raftwood_changes_reach_used_ratio > 0.7

@@ -368,6 +368,7 @@ EOF
   must_play site -e "@$work/schedule.yml"
   await 180 "the timer's backup is recorded" backup_recorded
   on n1 raftwood backup inspect "$copy" >/dev/null || fail "the upload is no backup"
+  on n1 grep -q backup-job /etc/raftwood/backup-job || fail "the job has no user of its own"
   ! on n2 systemctl is-active raftwood-backup.timer || fail "n2 has a timer too"
   say "the timer has saved and uploaded a backup"
 }
@@ -444,4 +445,24 @@ check_package() {
     test ! -e /var/lib/raftwood && echo "and removed it when told to"
   ' </dev/null >"$work/package.log" 2>&1 || { cat "$work/package.log" >&2 && fail "the package"; }
   grep -v '^(Reading' "$work/package.log"
+}
+
+check_standby() {
+  local host
+  add_hosts n8 n9 n10
+  start_load
+  must_play add-node -e node=n8,n9,n10 -e standby=true
+  power_off n10
+  must_play site --limit '!n10' -e raftwood_heap=300m
+  power_on n10
+  await 120 "n10 is ready" ready n10
+  end_load || fail "the load saw failures"
+  call n1 '/put?key=site&val=first' || fail "the put"
+  all_equal
+  for host in "${hosts[@]}"; do [[ $host =~ ^n(8|9|10)$ ]] || power_off "$host"; done
+  must_fail 'Nothing was changed' takeover -e standbys=n8,n9,n10
+  must_play takeover -e standbys=n8,n9,n10 -e takeover_confirmed=true
+  grep 'acknowledged before' "$work/play.log" || fail "the playbook has shown no moment"
+  [[ $(call n9 '/get?key=site') = first ]] || fail "the second site lacks a write"
+  call n10 '/put?key=site&val=second' || fail "the second site takes no write"
 }

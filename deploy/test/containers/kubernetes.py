@@ -106,18 +106,20 @@ class Pod:
         self.lab, self.manifest = lab, pod
         self.is_job = spec["restartPolicy"] == "Never"
         self.reported: Json = {}
+        self.volumes = {volume["name"]: self.volume(volume) for volume in spec["volumes"]}
+        name = self.name if self.is_job else f"{spec['hostname']}.{spec['subdomain']}.default.svc.cluster.local"
+        self.container = self.container_of(self.spec, name)
+        self.start()
+
+    def container_of(self, spec: Json, host: str) -> Container:
         env: dict[str, str] = {}
-        for variable in self.spec["env"]:
+        for variable in spec["env"]:
             if "valueFrom" in variable:
-                env[variable["name"]] = field(pod, variable["valueFrom"])
+                env[variable["name"]] = field(self.manifest, variable["valueFrom"])
             else:
                 env[variable["name"]] = re.sub(r"\$\((\w+)\)", lambda found: env[found[1]], variable["value"])
-        self.volumes = {volume["name"]: self.volume(volume) for volume in spec["volumes"]}
-        mounts = {mount["mountPath"]: self.volumes[mount["name"]] for mount in self.spec["volumeMounts"]}
-        name = self.name if self.is_job else f"{spec['hostname']}.{spec['subdomain']}.default.svc.cluster.local"
-        memory = size(self.spec["resources"]["limits"]["memory"])
-        self.container = Container(lab, name, env, mounts, memory, self.spec["image"])
-        self.start()
+        mounts = {mount["mountPath"]: self.volumes[mount["name"]] for mount in spec["volumeMounts"]}
+        return Container(self.lab, host, env, mounts, size(spec["resources"]["limits"]["memory"]), spec["image"])
 
     def volume(self, volume: Json) -> Path:
         if "persistentVolumeClaim" in volume:
@@ -136,6 +138,10 @@ class Pod:
                     (directory / name).write_bytes(content)
                     (directory / name).chmod(source["defaultMode"])
                     shutil.chown(directory / name, group=directory.stat().st_gid)
+        for spec in self.manifest["spec"].get("initContainers", []) if self.is_job else []:
+            init = self.container_of(spec, f"{self.name}-{spec['name']}")
+            init.start(spec.get("args"), spec.get("command"))
+            assert init.process.wait() == 0, init.log.read_text()
         self.container.start(self.spec.get("args"), self.spec.get("command"))
 
     def probe(self, kind: str) -> bool:

@@ -21,8 +21,21 @@ spec:
           {{- with include "raftwood.serviceAccount" . }}
           serviceAccountName: {{ quote . }}
           {{- end }}
-          {{- with $upload.rcloneImage }}
           initContainers:
+            - {{ set (include "raftwood.container" . | fromYaml) "name" "user" | toYaml | indent 14 | trim }}
+              command:
+                - bash
+                - -c
+                - |
+                  {{- .Files.Get "backup-user.sh" | trim | nindent 18 }}
+                - backup-user
+              args: [raftwood, backup-job, /run/raftwood/job]
+              env: {{- include "raftwood.jobEnv" . | nindent 16 }}
+              resources: {{ toJson .Values.jobResources }}
+              volumeMounts:
+                - {name: client, mountPath: /run/raftwood/client, readOnly: true}
+                - {name: login, mountPath: /run/raftwood/job}
+          {{- with $upload.rcloneImage }}
             - name: rclone
               image: {{ quote . }}
               command: [cp, /usr/local/bin/rclone, /etc/ssl/certs/ca-certificates.crt, /opt/rclone]
@@ -35,7 +48,7 @@ spec:
               {{- /* Kubernetes expands $(NAME) in arguments, and reads $$ as $. */}}
               args: [backup, rotate, /backups, --keep, {{ quote .Values.backup.keep }}
                 {{- with $upload.command }}, --upload, {{ replace "$" "$$" . | quote }}{{ end }}]
-              env: {{- include "raftwood.jobEnv" . | nindent 16 }}
+              env: {{- include "raftwood.jobEnv" . | replace "value: admin}" "value: backup-job}" | nindent 16 }}
                 - {name: RAFTWOOD_BACKUP_MAX_AGE, value: {{ include "raftwood.backupMaxAge" . | quote }}}
                 {{- if $upload.rcloneImage }}
                 - {name: PATH, value: "/opt/rclone:/usr/local/bin:/usr/bin:/bin"}
@@ -46,7 +59,7 @@ spec:
               {{- end }}
               resources: {{ toJson .Values.jobResources }}
               volumeMounts:
-                - {name: client, mountPath: /run/raftwood/client, readOnly: true}
+                - {name: login, mountPath: /run/raftwood/client, readOnly: true}
                 - {name: backups, mountPath: /backups}
                 {{- if $upload.command }}
                 - {name: tmp, mountPath: /tmp}
@@ -56,6 +69,7 @@ spec:
                 {{- end }}
           volumes:
             - {{ include "raftwood.clientVolume" . | indent 14 | trim }}
+            - {name: login, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
             - {name: backups, persistentVolumeClaim: {claimName: {{ quote .Values.backup.claim }}}}
             {{- if $upload.command }}
             - {name: tmp, emptyDir: {}}

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the cluster's status if every group has a leader and every replica keeps up; otherwise fails with the reasons.
+"""Prints the cluster's status if every group has a leader and every voter keeps up; otherwise fails with the reasons.
 
   caught-up.py PROGRAM ENDPOINTS LAG_MAX [NODE_TO_IGNORE...]
 """
@@ -21,6 +21,7 @@ def ask(program, endpoints):
 
 
 def doubts(status, earlier, lag_max, ignored):
+    standbys = [each["name"] for each in status["cluster"].get("nodes", []) if each["standing"] == "standby"]
     for group in (each["name"] for each in status["cluster"]["groups"]):
         replicas = [each for each in status["replicas"] if each["group"] == group and each["node"] not in ignored]
         # A cache that is disabled has no replicas. One without a leader may be waiting for the node that is down.
@@ -30,7 +31,7 @@ def doubts(status, earlier, lag_max, ignored):
         committed = [each["commitIndex"] for each in earlier["replicas"] if each["group"] == group]
         for replica in replicas:
             lag = max(committed or [each["commitIndex"] for each in replicas]) - replica["appliedIndex"]
-            if lag > lag_max:
+            if lag > lag_max and replica["node"] not in standbys:
                 yield f"{group} on {replica['node']} ({replica['role'].lower()}) is {lag} entries behind"
 
 

@@ -9,13 +9,25 @@
       environment: "{{ raftwood_environment }}"
       changed_when: false
 
-    - name: Make the directory of backups
+    - name: Make the directories of backups and of the job's login
       ansible.builtin.file:
-        path: "{{ raftwood_backup_directory }}"
+        path: "{{ item }}"
         state: directory
         owner: root
         group: root
         mode: "0700"
+      loop:
+        - "{{ raftwood_backup_directory }}"
+        - "{{ raftwood_job_login }}"
+
+    - name: Give the job a user that can only take backups
+      ansible.builtin.script:
+        cmd: backup-user.sh {{ raftwood_program }} {{ raftwood_job_environment.RAFTWOOD_USER }} {{ raftwood_job_login }}
+      environment: "{{ raftwood_environment | combine({'RAFTWOOD_ENDPOINTS': raftwood_endpoints}) }}"
+      register: raftwood_job_user
+      changed_when: raftwood_job_user.stdout | trim | length > 0
+      throttle: 1
+      when: "'RAFTWOOD_USER' in raftwood_job_environment"
 
     - name: Write the job
       ansible.builtin.template:

@@ -19,6 +19,7 @@
         state: absent
       loop:
         - /etc/raftwood/backup-job
+        - "{{ raftwood_job_login }}"
         - /etc/systemd/system/raftwood-backup.service
         - /etc/systemd/system/raftwood-backup.timer
 

@@ -74,6 +74,10 @@ raftwood_seeds: >-
   {{ seeds }}
 raftwood_this: "{{ raftwood_nodes | selectattr('host', 'equalto', inventory_hostname) | first }}"
 
+# What must be ready before this node restarts. raftwood_standbys is from tasks/standbys.yml.
+raftwood_other_voters: >-
+  {{ raftwood_nodes | rejectattr('host', 'equalto', inventory_hostname) | rejectattr('name', 'in', raftwood_standbys) | list }}
+
 # The whole cluster, for the command line.
 raftwood_endpoints: "{{ raftwood_nodes | map(attribute='endpoint') | join(',') }}"
 
@@ -82,3 +86,9 @@ raftwood_trust: "{{ {'RAFTWOOD_CA': raftwood_authority} if raftwood_encrypted | 
 raftwood_environment: >-
   {{ raftwood_trust | combine({'RAFTWOOD_USER': raftwood_admin_user, 'RAFTWOOD_PASSWORD': raftwood_admin_password}
   if (raftwood_auth_found if raftwood_insecure_misread or raftwood_auth_misread else raftwood_has_auth) else {}) }}
+
+# As whom scheduled backups ask.
+raftwood_job_login: /etc/raftwood/backup-login
+raftwood_job_environment: >-
+  {{ raftwood_trust | combine({'RAFTWOOD_USER': 'backup-job', 'RAFTWOOD_PASSWORD_FILE': raftwood_job_login ~ '/password'}
+  if 'RAFTWOOD_USER' in raftwood_environment else {}) }}

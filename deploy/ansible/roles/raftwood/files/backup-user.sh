@@ -1,0 +1,1 @@
+../../../../helm/raftwood/backup-user.sh
