@@ -51,7 +51,7 @@ final class AdminApiPage {
 
               See [monitoring](../operations/monitoring.md) for checks, slow requests, hot keys and large keys;
               [failures](../operations/failures.md) for time, disk space and the cache;
-              [applications](../redis/applications.md) for hash tags and the split guard; and
+              [hash tags](../redis/applications.md#hash-tags); the [split guard](../operations/databases.md#before-a-split); and
               [upgrades](../operations/upgrades.md) for the feature level.
 
               Without `job`, `check` and `snapshot` must finish within `http.request-timeout`. As jobs they have no time
@@ -65,8 +65,8 @@ final class AdminApiPage {
               ## Nodes and placement
 
               See [the cluster](../operations/cluster.md), [growth](../operations/growth.md),
-              [zones and healing](../operations/zones.md), [pins](../redis/applications.md#pinned-databases) and
-              [limits of databases](../redis/caches.md).
+              [zones and healing](../operations/zones.md), [pins](../operations/databases.md#pinned-databases) and
+              [limits of databases](../operations/databases.md#limits).
 
               Changes of nodes, placement or leaders are asynchronous and idempotent. They return 200 once accepted, and
               are complete when `GET /admin/groups` reports all groups as `settled`. They can fail with 409
