@@ -25,11 +25,17 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the {@code sh} blocks of docs/tutorial.md in one shell. Each must print the {@code text}
- * block that follows it, where {@code ...} stands for anything, or nothing if there is none.
+ * Runs the {@code sh} blocks of the tutorial, and those of the README, in one shell for each page.
+ * Each must print the {@code text} block that follows it, where {@code ...} stands for anything, or
+ * nothing if there is none.
  */
 class TutorialIT {
-  private static final Path PAGE = Checkout.path("docs/tutorial.md");
+  private static final Path TUTORIAL = Checkout.path("docs/tutorial.md");
+  private static final Path README = Checkout.path("README.md");
+
+  /** The README's section that needs hosts; deploy/test/playbook-variables checks its commands. */
+  private static final String DEPLOYMENT = "(?ms)^## Deployment$.*?(?=^## )";
+
   private static final Pattern STEP =
       Pattern.compile("(?ms)^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```\n)?");
   private static final String END_OF_STEP = "=====";
@@ -53,16 +59,30 @@ class TutorialIT {
 
   @AfterEach
   void stopNodesThatAFailureHasLeft() throws Exception {
-    run("for data in */data; do ./raftwood dev stop --data \"$data\"; done");
+    run("shopt -s nullglob; for d in data* */data; do ./raftwood dev stop --data \"$d\"; done");
   }
 
   @Test
   void theCommandsPrintWhatThePageShows() throws Exception {
     assumeTrue(run("python3 -c 'import rq'").exitCode() == 0, "needs python3-rq");
+    assumeTrue(run("command -v curl").exitCode() == 0, "needs curl");
+    assertPrintsWhatItShows(Files.readString(TUTORIAL));
+  }
+
+  @Test
+  void theCommandsOfTheReadmePrintWhatItShows() throws Exception {
+    assumeTrue(run("type curl redis-cli").exitCode() == 0, "needs curl and redis-cli");
+    assertPrintsWhatItShows(Files.readString(README).replaceFirst(DEPLOYMENT, ""));
+  }
+
+  private void assertPrintsWhatItShows(String original) throws Exception {
     String page =
-        Files.readString(PAGE)
+        original
             .replace("26379, 26380, 26381", (port + 9) + ", " + (port + 10) + ", " + (port + 11))
-            .replace(":8082", ":" + port);
+            .replace("-p 6380", "-p " + (port + 7))
+            .replace(":8082", ":" + port)
+            .replace(":8083", ":" + (port + 1))
+            .replace(":8084", ":" + (port + 2));
     List<MatchResult> steps = STEP.matcher(page).results().toList();
     assertThat(steps).isNotEmpty();
     assertThat(STEP.matcher(page).replaceAll("")).as("unchecked blocks").doesNotContain("```");
@@ -74,7 +94,8 @@ class TutorialIT {
                 .collect(Collectors.joining()));
 
     assertThat(shell.exitCode()).as(shell::output).isZero();
-    String[] printed = shell.output().split(END_OF_STEP + "\n", -1);
+    // HTTP's headers end with CRLF.
+    String[] printed = shell.output().replace("\r\n", "\n").split(END_OF_STEP + "\n", -1);
     for (int i = 0; i < steps.size(); i++) {
       String shown = steps.get(i).group(2);
       assertThat(printed[i]).as(steps.get(i)::group).matches(shown == null ? "" : regex(shown));
