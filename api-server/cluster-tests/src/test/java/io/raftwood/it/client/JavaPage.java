@@ -10,21 +10,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The example of the Java client's page. */
-final class JavaPage {
-  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+/** Runs the manual's Java examples. */
+public final class JavaPage {
+  public static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   private JavaPage() {}
 
-  /** The page's first block of code in {@code language}. */
+  /** The client page's first block of code in {@code language}. */
   static String block(String language) throws IOException {
-    String page = Files.readString(Checkout.path("docs/api/java.md"));
+    return block("docs/api/java.md", language);
+  }
+
+  /** The same of the page at {@code path}. */
+  public static String block(String path, String language) throws IOException {
+    String page = Files.readString(Checkout.path(path));
     int start = page.indexOf('\n', page.indexOf("```" + language)) + 1;
     return page.substring(start, page.indexOf("```", start));
   }
 
   /** Runs {@code command} in {@code directory}, and returns its output if it succeeds. */
-  static String run(Path directory, Map<String, String> environment, List<String> command)
+  public static String run(Path directory, Map<String, String> environment, List<String> command)
       throws Exception {
     Path out = Files.createTempFile(directory, "run", ".out");
     Path err = Files.createTempFile(directory, "run", ".err");

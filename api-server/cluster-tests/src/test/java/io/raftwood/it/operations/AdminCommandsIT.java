@@ -43,7 +43,7 @@ class AdminCommandsIT {
       changesNodes();
       refuses();
       runsTheShell();
-      new JRaftCommands(cluster, "data-1").check();
+      JRaftCommands jraft = new JRaftCommands(cluster, "data-1"); jraft.runExample(directory); jraft.check();
     }
   }
 

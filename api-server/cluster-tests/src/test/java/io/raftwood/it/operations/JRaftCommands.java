@@ -1,5 +1,8 @@
 package io.raftwood.it.operations;
 
+import io.raftwood.it.client.JavaPage;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.CliService;
@@ -41,6 +44,13 @@ final class JRaftCommands {
             .mapToObj(node -> new PeerId("127.0.0.1", cluster.node(node).raftPort()))
             .toList();
     this.all = new Configuration(peers);
+  }
+
+  /** Runs the manual's program, in {@code directory}. */
+  void runExample(Path directory) throws Exception {
+    Files.writeString(directory.resolve("Lead.java"), JavaPage.block("docs/operations/jraft-cli.md", "java"));
+    List<String> command = List.of(JavaPage.JAVA, "-cp", System.getProperty("java.class.path"), "Lead.java", raftGroup, all.toString());
+    assertThat(JavaPage.run(directory, Map.of(), command).lines()).containsSubsequence("Status[OK]", "leader: " + peers.getLast());
   }
 
   /** Calls every method. At the end one node is stopped. */
