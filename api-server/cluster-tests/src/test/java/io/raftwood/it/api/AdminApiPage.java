@@ -51,7 +51,8 @@ final class AdminApiPage {
 
               See [monitoring](../operations/monitoring.md) for checks, slow requests, hot keys and large keys;
               [failures](../operations/failures.md) for time, disk space and the cache;
-              [hash tags](../redis/applications.md#hash-tags); the [split guard](../operations/databases.md#before-a-split); and
+              [hash tags](../redis/applications.md#hash-tags);
+              the [split guard](../operations/databases.md#before-a-split); and
               [upgrades](../operations/upgrades.md) for the feature level.
 
               Without `job`, `check` and `snapshot` must finish within `http.request-timeout`. As jobs they have no time

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the manual's Java examples. */
 public final class JavaPage {
-  public static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  public static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   private JavaPage() {}
 

@@ -43,7 +43,9 @@ class AdminCommandsIT {
       changesNodes();
       refuses();
       runsTheShell();
-      JRaftCommands jraft = new JRaftCommands(cluster, "data-1"); jraft.runExample(directory); jraft.check();
+      JRaftCommands jraft = new JRaftCommands(cluster, "data-1");
+      jraft.runExample(directory);
+      jraft.check();
     }
   }
 

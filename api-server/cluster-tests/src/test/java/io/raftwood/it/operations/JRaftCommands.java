@@ -1,8 +1,5 @@
 package io.raftwood.it.operations;
 
-import io.raftwood.it.client.JavaPage;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.CliService;
@@ -15,6 +12,9 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.CliOptions;
 import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
+import io.raftwood.it.client.JavaPage;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -48,9 +48,18 @@ final class JRaftCommands {
 
   /** Runs the manual's program, in {@code directory}. */
   void runExample(Path directory) throws Exception {
-    Files.writeString(directory.resolve("Lead.java"), JavaPage.block("docs/operations/jraft-cli.md", "java"));
-    List<String> command = List.of(JavaPage.JAVA, "-cp", System.getProperty("java.class.path"), "Lead.java", raftGroup, all.toString());
-    assertThat(JavaPage.run(directory, Map.of(), command).lines()).containsSubsequence("Status[OK]", "leader: " + peers.getLast());
+    Files.writeString(
+        directory.resolve("Lead.java"), JavaPage.block("docs/operations/jraft-cli.md", "java"));
+    List<String> command =
+        List.of(
+            JavaPage.JAVA,
+            "-cp",
+            System.getProperty("java.class.path"),
+            "Lead.java",
+            raftGroup,
+            all.toString());
+    assertThat(JavaPage.run(directory, Map.of(), command).lines())
+        .containsSubsequence("Status[OK]", "leader: " + peers.getLast());
   }
 
   /** Calls every method. At the end one node is stopped. */
