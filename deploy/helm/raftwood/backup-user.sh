@@ -13,7 +13,7 @@ sha256sum <<<"$user:$secret" | cut -d ' ' -f 1 >"$file"
 # Below feature level 10, only an admin can take a backup.
 [[ $("$raftwood" admin level -o json) =~ \"level\":\ *([0-9]+) ]] || exit 3
 role=backup
-((BASH_REMATCH[1] >= 10)) || role=admin
+((BASH_REMATCH[1] >= 10)) || role='admin'
 
 present=$("$raftwood" user list | sed -n "s/^$user  *\([^ ]*\).*/\1/p")
 if [[ -z $present ]]; then

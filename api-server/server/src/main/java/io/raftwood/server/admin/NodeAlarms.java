@@ -6,7 +6,6 @@ import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.ReplicaStatus.Role;
@@ -45,9 +44,10 @@ public record NodeAlarms(
       String space = here ? disk.reason() : disk.reasons().of(node.figures());
       if (!node.up() && !here) {
         // Alerts count these against the majority. A standby has an alarm of its own.
-        if (cluster.node(node.node()).filter(NodeRecord::isStandby).isEmpty()) {
-          alarms.add(down(node, space));
-        }
+        cluster
+            .node(node.node())
+            .filter(known -> !known.isStandby())
+            .ifPresent(_ -> alarms.add(down(node, space)));
       } else if (node.figures().space() != DiskSpace.AMPLE) {
         alarms.add(new Alarm("disk:" + node.node(), space));
       }

@@ -94,7 +94,8 @@ public final class Fence {
     NodeIdentity self = data.current();
     return new JoinOutcome.Refused(
         JoinOutcome.Reason.FENCED,
-        "cluster %s has been succeeded by another, so node '%s' serves no more: to use it there, see docs/operations/site-loss.md, Failing back"
+        ("cluster %s has been succeeded by another, so node '%s' serves no more:"
+                + " to use it there, see docs/operations/site-loss.md, Failing back")
             .formatted(self.clusterId().orElseThrow(), self.name()));
   }
 }

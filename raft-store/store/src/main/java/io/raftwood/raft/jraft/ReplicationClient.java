@@ -228,14 +228,7 @@ final class ReplicationClient extends BoltRpcClient {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);
       InvokeCallback replied = observed(append, callback);
       if (append.hasData() || append.getEntriesCount() > 0) {
-        FollowerAppends appends = appendsTo(endpoint, timeoutMillis);
-        Optional<AppendLimits> own = standbyLimits.apply(endpoint);
-        // A standby may have got a new replicator since its last append.
-        if (appends.countIn(own.orElse(limits)) || own.isPresent()) {
-          Optional.ofNullable(replicators.getReplicator(JRaftUtils.getPeerId(append.getPeerId())))
-              .ifPresent(own.orElse(limits)::govern);
-        }
-        appends.pacer().add(append, replied);
+        limitedAppendsTo(endpoint, append, timeoutMillis).pacer().add(append, replied);
       } else {
         super.invokeAsync(endpoint, request, context, replied, timeoutMillis);
       }
@@ -255,6 +248,18 @@ final class ReplicationClient extends BoltRpcClient {
     } else {
       super.invokeAsync(endpoint, request, context, callback, timeoutMillis);
     }
+  }
+
+  private FollowerAppends limitedAppendsTo(
+      Endpoint endpoint, AppendEntriesRequest append, long timeoutMillis) {
+    FollowerAppends appends = appendsTo(endpoint, timeoutMillis);
+    Optional<AppendLimits> own = standbyLimits.apply(endpoint);
+    // A standby may have got a new replicator since its last append.
+    if (appends.countIn(own.orElse(limits)) || own.isPresent()) {
+      Optional.ofNullable(replicators.getReplicator(JRaftUtils.getPeerId(append.getPeerId())))
+          .ifPresent(own.orElse(limits)::govern);
+    }
+    return appends;
   }
 
   private InvokeCallback observed(AppendEntriesRequest request, InvokeCallback callback) {

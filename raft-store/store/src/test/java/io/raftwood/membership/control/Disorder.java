@@ -114,8 +114,12 @@ record Disorder(World world, Operator operator) {
   private void command(String node, boolean force) {
     if (world.standbys && world.random.nextBoolean()) {
       var unused = standbyCommand(node, force);
-      return;
+    } else {
+      usualCommand(node, force);
     }
+  }
+
+  private void usualCommand(String node, boolean force) {
     String other = world.anyOf(world.nodes).name;
     String group = world.anyOf(world.map().dataGroups()).name();
     var unused =

@@ -96,7 +96,9 @@ class MisaddressedRequestsTest {
     for (String predecessor : List.of("others", "ours")) {
       assertThat(told).hasValue(0);
       serving.identify(new Successor(List.of("oldest", predecessor)));
-      catchThrowableOfType(CompletionException.class, call(PeerMessageKind.REPORT)::join);
+      assertThat(
+              catchThrowableOfType(CompletionException.class, call(PeerMessageKind.REPORT)::join))
+          .isNotNull();
     }
     assertThat(told).hasValue(1);
   }
