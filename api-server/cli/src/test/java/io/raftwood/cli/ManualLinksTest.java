@@ -78,6 +78,24 @@ class ManualLinksTest {
   }
 
   @Test
+  void theManualIsShort() throws IOException {
+    Pattern others =
+        Pattern.compile(
+            "[A-Z]+(?<!README)\\.md|docs/internals/.*|docs/reference/(admin-api|command-line|configuration|metrics|outcomes)\\.md");
+    long handwritten = 0;
+    for (Path page : pages()) {
+      handwritten += others.matcher(ROOT.relativize(page).toString()).matches() ? 0 : words(page);
+    }
+    assertThat(handwritten).isBetween(1L, 60_000L);
+    assertThat(words(ROOT.resolve("README.md"))).isLessThanOrEqualTo(1_000);
+    assertThat(words(DOCS.resolve("internals/architecture.md"))).isLessThanOrEqualTo(2_500);
+  }
+
+  private static long words(Path page) throws IOException {
+    return Pattern.compile("\\S+").matcher(Files.readString(page)).results().count();
+  }
+
+  @Test
   void pagesAndSectionsThatSourcesCiteExist() throws IOException {
     List<String> dead = new ArrayList<>();
     int citations = 0;
