@@ -64,3 +64,5 @@
       ansible.builtin.command:
         cmd: "{{ raftwood_release_dir | quote }}/raftwood class-data"
         creates: "{{ raftwood_release_dir }}/raftwood.jsa"
+      # A busy host may not finish it in time, and a node then makes a simpler cache itself.
+      failed_when: false

@@ -12,6 +12,7 @@ import io.raftwood.cluster.command.MembershipCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.placement.Liveness;
+import io.raftwood.cluster.placement.MetaSeats;
 import io.raftwood.cluster.placement.PlacementPlan;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.placement.SiteSwitch;
@@ -154,6 +155,14 @@ class StandbysTest {
           assertThat(group.learners()).isEqualTo(learners);
         });
     assertThat(group("cache-0").voters()).containsExactlyInAnyOrderElementsOf(voters);
+  }
+
+  @Test
+  void theyKeepVotingInMetaWhileItsMajorityNeedsThem() {
+    Set<String> live = Set.of("n3", "n4", "n5");
+    Set<String> voting = Set.of("n1", "n2", "n3", "n4", "n5");
+
+    assertThat(new MetaSeats(map(), live, voting, Set.of("n3")).voters()).hasSameElementsAs(live);
   }
 
   private PlacementPlan switchTo(List<String> nodes, boolean force) {

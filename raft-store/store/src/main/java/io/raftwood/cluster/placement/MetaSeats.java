@@ -76,16 +76,26 @@ public record MetaSeats(
   }
 
   /**
-   * A node that has become a standby keeps its seat only while a node that is to get it is down.
+   * A node that has become a standby keeps its seat only while a node that is to get it is down, or
+   * the others have no live majority.
    */
   private List<String> inPlaceOfStandbys(List<String> voters, List<String> candidates) {
     List<String> staying = voters.stream().filter(node -> !map.isStandby(node)).toList();
     long possible = map.nodes().stream().filter(NodeRecord::takesReplicas).count();
-    return Stream.of(staying, candidates, voters)
-        .flatMap(List::stream)
-        .distinct()
-        .limit(Math.max(staying.size(), Math.clamp(possible, 1, Math.min(FEW, voters.size()))))
-        .toList();
+    List<String> chosen =
+        Stream.of(staying, candidates, voters)
+            .flatMap(List::stream)
+            .distinct()
+            .limit(Math.max(staying.size(), Math.clamp(possible, 1, Math.min(FEW, voters.size()))))
+            .toList();
+    return hasLiveMajority(chosen)
+        ? chosen
+        : Stream.of(chosen, candidates, voters)
+            .flatMap(List::stream)
+            .distinct()
+            .sorted(Comparator.comparing(node -> !live.contains(node)))
+            .limit(Math.min(FEW, voters.size()))
+            .toList();
   }
 
   /**

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.level.FeatureLevel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -59,11 +61,13 @@ class ControlSimTest {
   @Test
   void invariantsHoldAndTheRunbookLeadsToAHealthyCluster() {
     int repaired = 0;
+    List<Run> failed = new ArrayList<>();
     for (long seed = Seeds.chosen(); seed < Seeds.chosen() + SEEDS; seed++) {
       Run run = Run.of(Scenario.of(seed));
-      assertThat(run.failure()).as(run::toString).isEmpty();
+      run.failure().ifPresent(_ -> failed.add(run));
       repaired += run.repaired() ? 1 : 0;
     }
+    assertThat(failed).isEmpty();
     assertThat(repaired)
         .as("runs that kept their majorities")
         .isGreaterThanOrEqualTo(SEEDS * 9 / 10);
