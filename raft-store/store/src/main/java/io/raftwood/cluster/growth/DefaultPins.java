@@ -23,7 +23,9 @@ public final class DefaultPins {
   /** Those that a new cluster still lacks. No slot depends on which the others have got. */
   public static Map<Integer, Integer> ofNewCluster(ClusterMap map) {
     Map<Integer, Integer> pins = new TreeMap<>();
-    if (map.dataGroups().size() > 1 && map.sharding().splits().isEmpty()) {
+    if (map.dataGroups().size() > 1
+        && map.sharding().splits().isEmpty()
+        && !map.sharding().undecided().isEmpty()) {
       List<SlotRange> groups = map.dataGroups().stream().map(GroupRecord::slots).toList();
       place(Sharding.INITIAL.undecided(), groups, pins);
       pins.keySet().retainAll(map.sharding().undecided());
