@@ -27,7 +27,7 @@ final class AddedNode {
   }
 
   /** Writes the directory for {@code text} ({@code NAME=HOST}); returns how to add the node. */
-  List<String> write(String text, int days, boolean force) {
+  List<String> write(String text, int days, boolean force, boolean standby) {
     List<ServerConfig> configs = configs();
     ClusterConfig before = newest(configs);
     PlannedNode own =
@@ -43,7 +43,7 @@ final class AddedNode {
     Validity validity = Authority.validity(authority, days);
     add(written, files, own, after, authority, afterOld(files.node(own.node().name()), validity));
     written.write();
-    return said(own.node());
+    return said(own.node(), standby);
   }
 
   /** Starts after the name's old certificate, which is revoked if another machine gets the name. */
@@ -101,7 +101,7 @@ final class AddedNode {
     return others;
   }
 
-  private List<String> said(InitialNode node) {
+  private List<String> said(InitialNode node, boolean standby) {
     Path client = files.client().resolve(ClusterFiles.CLIENT_CONFIGURATION);
     return List.of(
         files.node(node.name())
@@ -110,9 +110,12 @@ final class AddedNode {
             + " only; it holds the node's private key",
         "The other nodes' files are unchanged: first copy its cluster.initial-nodes into them.",
         "Add the node to the cluster:",
-        "  raftwood admin nodes add %s --http %s --raft %s --client-config %s"
-            .formatted(node.name(), node.http(), node.raft(), client),
-        "Then start " + node.name() + ", and move replicas to it:",
-        "  raftwood admin nodes spread --wait --client-config " + client);
+        "  raftwood admin nodes add %s%s --http %s --raft %s --client-config %s"
+            .formatted(node.name(), standby ? " --standby" : "", node.http(), node.raft(), client),
+        "Then start "
+            + node.name()
+            + (standby ? ", and see its lag:" : ", and move replicas to it:"),
+        "  raftwood admin %s --client-config %s"
+            .formatted(standby ? "status" : "nodes spread --wait", client));
   }
 }

@@ -172,10 +172,12 @@ public final class ClusterCli extends CommandGroup {
       @Mixin IssueOptions options,
       @Mixin AuthorityOptions authority,
       @Option(names = "--force", description = "Overwrite the files of a node with this name.")
-          boolean force) {
+          boolean force,
+      @Option(names = "--standby", description = "Print the commands that add it as a standby.")
+          boolean standby) {
     return run(() -> {
       ClusterFiles files = new ClusterFiles(directory);
-      return new AddedNode(files, authority.directory).write(node, options.days, force);
+      return new AddedNode(files, authority.directory).write(node, options.days, force, standby);
     });
   }
 

@@ -128,6 +128,13 @@ class ClusterCommandTest {
     assertThat(config.redis().tlsPort()).isEqualTo(6381);
   }
 
+  @Test
+  void aStandbyIsAddedAsOne() throws IOException {
+    assertThat(cluster("add-node", copy().toString(), "s1=10.1.0.1", "--standby").out())
+        .contains("nodes add s1 --standby --http 10.1.0.1:8082")
+        .doesNotContain("spread");
+  }
+
   /** So that the old one can be revoked, even if this machine's clock was set back. */
   @Test
   void aNameThatIsGivenAgainGetsALaterCertificate() throws IOException {
