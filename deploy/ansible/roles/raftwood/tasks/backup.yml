@@ -66,9 +66,12 @@
       ansible.builtin.include_tasks: no-backup.yml
 
     # After a failure, the alert's runbook entry has this command.
-    - name: Tell the cluster to expect no backups
+    - name: Tell the cluster to expect no backups, and remove the job's user
       ansible.builtin.command:
-        argv: ["{{ raftwood_program }}", backup, expect, "0", -e, "{{ raftwood_endpoints }}"]
+        argv: "{{ [raftwood_program] + item + ['-e', raftwood_endpoints] }}"
+      loop:
+        - [backup, expect, "0"]
+        - [user, rm, backup-job]
       environment: "{{ raftwood_environment }}"
       register: raftwood_unexpected
       changed_when: raftwood_unexpected.rc == 0

@@ -165,6 +165,16 @@ class StandbysTest {
     assertThat(new MetaSeats(map(), live, voting, Set.of("n3")).voters()).hasSameElementsAs(live);
   }
 
+  @Test
+  void oneThatIsUpKeepsTheVoteThatNobodyElseCanTake() {
+    apply(switchTo(SECOND, false).command(0));
+    Set<String> live = Set.of("n2", "n3", "n4", "n5");
+
+    assertThat(new MetaSeats(map(), live, Set.copyOf(FIRST), Set.of()).voters())
+        .hasSize(3)
+        .isSubsetOf(live);
+  }
+
   private PlacementPlan switchTo(List<String> nodes, boolean force) {
     return new SiteSwitch(map(), ALL_UP, nodes).plan(force);
   }

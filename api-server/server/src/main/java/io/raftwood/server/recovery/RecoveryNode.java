@@ -94,7 +94,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
             new ClusterDirectory(),
             new ByteBudget(config.raft().queueBytesMax()),
             faults);
-    replicas.seeds().allowAllSnapshots();
+    replicas.seeds().beginRecovery();
     splits =
         new StoredSplits(data.path().resolve(ServerNode.RAFT), tablets, replicas.seeds().stored());
     FormationPlan seeds = ConfigTranslation.plan(config);

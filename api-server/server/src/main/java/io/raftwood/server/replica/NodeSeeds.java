@@ -44,9 +44,9 @@ public final class NodeSeeds implements SplitHost {
   }
 
   @Override
-  public boolean learnsAllGroups() {
-    return !recovering
-        && cluster.map().stream()
+  public boolean takesEverySeed() {
+    return recovering
+        || cluster.map().stream()
             .flatMap(map -> map.standbys().stream())
             .anyMatch(node -> node.raft().equals(self));
   }
@@ -56,8 +56,10 @@ public final class NodeSeeds implements SplitHost {
     return slotEpoch <= cluster.map().map(map -> map.sharding().slotEpoch()).orElse(0);
   }
 
-  /** For a recovery, in which a child has one founder, and no other replica needs a seed. */
-  public void allowAllSnapshots() {
+  /**
+   * In a recovery, this node may be the only source of a child, and no other replica needs a seed.
+   */
+  public void beginRecovery() {
     recovering = true;
   }
 

@@ -82,8 +82,10 @@ public record MetaSeats(
   private List<String> inPlaceOfStandbys(List<String> voters, List<String> candidates) {
     List<String> staying = voters.stream().filter(node -> !map.isStandby(node)).toList();
     long possible = map.nodes().stream().filter(NodeRecord::takesReplicas).count();
+    List<String> liveFirst =
+        voters.stream().sorted(Comparator.comparing(node -> !live.contains(node))).toList();
     List<String> chosen =
-        Stream.of(staying, candidates, voters)
+        Stream.of(staying, candidates, liveFirst)
             .flatMap(List::stream)
             .distinct()
             .limit(Math.max(staying.size(), Math.clamp(possible, 1, Math.min(FEW, voters.size()))))

@@ -114,7 +114,7 @@ final class GroupStateMachine extends StateMachineAdapter {
     Optional<KernelCommand.Split> split =
         round
             .splitBy(index, entry)
-            .filter(due -> due.founders().contains(spec.self()) || spec.splits().learnsAllGroups());
+            .filter(due -> due.founders().contains(spec.self()) || spec.splits().takesEverySeed());
     if (split.isEmpty()) {
       return round.apply(index, term, entry);
     }

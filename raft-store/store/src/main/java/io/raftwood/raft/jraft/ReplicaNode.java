@@ -27,6 +27,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * JRaft's node, extended to restart a follower's replicator and to report its state without waiting
@@ -64,7 +65,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     standbys =
         peer ->
             runtime.isStandby(peer)
-                && knownConfiguration().getPeers().stream()
+                && Stream.concat(knownConfiguration().getPeers().stream(), committedVoters.stream())
                     .noneMatch(voter -> voter.getEndpoint().equals(peer));
     client.separate(standbys);
     client.paceBy(new AppendPacer.Leader(this::commitIndex, System::nanoTime, runtime.alarm()));

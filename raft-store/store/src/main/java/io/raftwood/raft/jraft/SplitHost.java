@@ -11,8 +11,8 @@ public interface SplitHost {
   /** Keeps the present state of {@code tablet} durably, as the seed of the new group. */
   void seed(String parent, KernelCommand.Split split, Tablet tablet);
 
-  /** Whether this node takes a seed although it is no founder, which spares it a copy. */
-  default boolean learnsAllGroups() {
+  /** Whether this node takes a seed also where it is no founder: as a standby, or in a recovery. */
+  default boolean takesEverySeed() {
     return false;
   }
 
