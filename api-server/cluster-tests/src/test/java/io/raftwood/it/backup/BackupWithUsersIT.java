@@ -46,7 +46,11 @@ class BackupWithUsersIT {
 
       CommandsHere job = commands(source, "job", "job-secret");
       job.run("backup save " + file + " --with-users").ok();
-      job.run("backup rotate " + Files.createDirectory(home.resolve("scheduled")) + " --keep 1 --max-age 1h").ok();
+      job.run(
+              "backup rotate "
+                  + Files.createDirectory(home.resolve("scheduled"))
+                  + " --keep 1 --max-age 1h")
+          .ok();
       assertThat(job.run("backup inspect " + file).ok()).containsPattern("\"passwords\": ?true");
       assertThat(job.run("backup restore " + file).err()).contains("admin");
       assertThat(job.run("kv put k v").exitCode()).isNotZero();

@@ -11,6 +11,7 @@ import io.raftwood.it.Await;
 import io.raftwood.it.Cluster;
 import io.raftwood.it.ClusterSpec;
 import io.raftwood.it.CommandsHere;
+import io.raftwood.it.NodeFiles;
 import io.raftwood.it.ProcessCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,8 @@ class MonitoringIT {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
   private static final HttpReply.Header FORM =
       new HttpReply.Header("Content-Type", "application/x-www-form-urlencoded");
+  private static final Pattern KNOWN_LAG =
+      Pattern.compile("raftwood_standby_lag_seconds\\{standby=\"n2\"} \\d");
   private static final ClusterSpec ONE_NODE = new ClusterSpec(1, 1, Map.of(), Map.of(), false);
 
   @TempDir Path directory;
@@ -99,11 +102,29 @@ class MonitoringIT {
       client.request("POST", "/cache/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request(
           "POST", "/dt/create", List.of(FORM), "tree_id=t".getBytes(StandardCharsets.UTF_8));
+      addStandby(cluster);
+      Await.until(
+          "the standby's lag is known",
+          Cluster.READY_LIMIT,
+          () -> KNOWN_LAG.matcher(scrape(client)).find(),
+          cluster::logs);
       for (String periodic : List.of("raftwood_database_bytes", "raftwood_history_reach_seconds")) {
         Await.until(periodic, Cluster.READY_LIMIT, () -> scrape(client).contains(periodic + "{"));
       }
       return scrape(client);
     }
+  }
+
+  private void addStandby(ProcessCluster cluster) throws IOException {
+    int number = cluster.prepareNode(directory);
+    NodeFiles standby = cluster.node(number);
+    cluster.node(0).writeConfig(cluster.spec(), List.of(cluster.node(0), standby));
+    new CommandsHere(cluster)
+        .run(
+            "admin nodes add %s --standby --http 127.0.0.1:%d --raft 127.0.0.1:%d"
+                .formatted(standby.name(), standby.httpPort(), standby.raftPort()))
+        .ok();
+    cluster.launch(number);
   }
 
   private static String scrape(HustdbClient client) throws IOException {
