@@ -81,7 +81,8 @@ class ManualLinksTest {
   void theManualIsShort() throws IOException {
     Pattern others =
         Pattern.compile(
-            "[A-Z]+(?<!README)\\.md|docs/internals/.*|docs/reference/(admin-api|command-line|configuration|metrics|outcomes)\\.md");
+            "[A-Z]+(?<!README)\\.md|docs/internals/.*"
+                + "|docs/reference/(admin-api|command-line|configuration|metrics|outcomes)\\.md");
     long handwritten = 0;
     for (Path page : pages()) {
       handwritten += others.matcher(ROOT.relativize(page).toString()).matches() ? 0 : words(page);

@@ -52,7 +52,8 @@ final class BackupRecipe {
         role='%s/deploy/ansible/roles/raftwood'
         export ANSIBLE_FILTER_PLUGINS=$role/filter_plugins ANSIBLE_REMOTE_TMP=$PWD PYTHONDONTWRITEBYTECODE=1
         ansible localhost -m template -a "src='$role/templates/backup-job.j2' dest='$PWD/backup-job'" \\
-          -e "@$role/defaults/main.yml" -e "@$role/vars/main.yml" -e @variables.yml -e '{raftwood_job_environment: {}}' \\
+          -e "@$role/defaults/main.yml" -e "@$role/vars/main.yml" -e @variables.yml \\
+          -e '{raftwood_job_environment: {}}' \\
           -e 'raftwood_program=raftwood raftwood_backup_directory=local raftwood_endpoints=%s'
         """
             .formatted(REPOSITORY, endpoints));

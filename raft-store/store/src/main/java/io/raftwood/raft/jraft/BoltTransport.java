@@ -3,6 +3,7 @@ package io.raftwood.raft.jraft;
 import com.alipay.remoting.InvokeCallback;
 import com.alipay.remoting.exception.RemotingException;
 import com.alipay.remoting.rpc.exception.InvokeTimeoutException;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.netty.util.concurrent.BlockingOperationException;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.concurrent.Daemons;
@@ -17,14 +18,17 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.jraft.patch.PeerClient;
 import io.raftwood.raft.jraft.patch.PeerProtocol;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 
 /**
  * The transport between nodes, over Bolt connections, one per peer. Dialing, which blocks, happens
@@ -49,6 +53,7 @@ public final class BoltTransport implements PeerTransport {
 
   private final Map<NodeAddress, Long> refused = new ConcurrentHashMap<>();
   private final Distances distances = new Distances();
+  private volatile Set<Endpoint> standbys = Set.of();
 
   /** Calls to {@code self} are served by {@code services} without the network. */
   public BoltTransport(NodeAddress self, PeerServices services, Optional<PeerTls> tls) {
@@ -69,6 +74,17 @@ public final class BoltTransport implements PeerTransport {
   public void stop() {
     client.shutdown();
     dialers.values().forEach(ExecutorService::shutdownNow);
+  }
+
+  void standbysAt(List<NodeAddress> addresses) {
+    standbys =
+        addresses.stream()
+            .map(at -> new Endpoint(at.host(), at.port()))
+            .collect(Collectors.toSet());
+  }
+
+  boolean isStandby(Endpoint peer) {
+    return standbys.contains(peer);
   }
 
   @Override

@@ -33,7 +33,6 @@ import io.raftwood.raft.time.WallClocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,7 +40,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 
 /**
  * What all replicas of a node share: the Raft port, the transport, timers and threads.
@@ -82,7 +80,6 @@ public final class JRaftRuntime implements AutoCloseable {
   private final DiskWatch disk = new DiskWatch();
   private final AtomicLong slowLinks = new AtomicLong();
   private final AtomicBoolean started = new AtomicBoolean();
-  private volatile Set<Endpoint> standbys = Set.of();
   private volatile boolean cli;
 
   /** Prepares the port at {@code address}, which must name one interface, not all. */
@@ -166,14 +163,11 @@ public final class JRaftRuntime implements AutoCloseable {
 
   /** Names the nodes whose backlog must cost the voters nothing. */
   public void standbysAt(List<NodeAddress> addresses) {
-    standbys =
-        addresses.stream()
-            .map(at -> new Endpoint(at.host(), at.port()))
-            .collect(Collectors.toSet());
+    transport.standbysAt(addresses);
   }
 
   boolean isStandby(Endpoint peer) {
-    return standbys.contains(peer);
+    return transport.isStandby(peer);
   }
 
   /** Serves messages of {@code kind} from now on. */
